@@ -10,7 +10,7 @@ import type { Options } from "tsup";
 export const baseOptions: Options = {
   entry: ["src/index.ts"],
   format: "esm",
-  target: "node24",
+  target: "node26",
   platform: "neutral",
   dts: false,
   sourcemap: true,
@@ -44,7 +44,7 @@ async function writeCommonJs(): Promise<void> {
     outdir: "dist/cjs",
     format: "cjs",
     platform: "node",
-    target: "node24",
+    target: "node26",
     sourcemap: true,
     define: { "import.meta.url": "__filename" },
   });

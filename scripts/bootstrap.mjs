@@ -89,9 +89,8 @@ function manifest() {
 }
 
 function requireNode() {
-  const [major, minor] = process.versions.node.split(".").map(Number);
-  if (major > 24 || (major === 24 && minor >= 11)) return;
-  console.error(`Chronik needs Node.js 24.11 or newer; this is ${process.versions.node}.`);
+  if (Number.parseInt(process.versions.node, 10) >= 26) return;
+  console.error(`Chronik needs Node.js 26 or newer; this is ${process.versions.node}.`);
   process.exit(1);
 }
 

@@ -2,10 +2,8 @@
 import { spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { ensureGenerated, ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
 import { withLock } from "./checkout-lock.mjs";
-import { BENCH_NODE, installNode, nodeEnvironment, takeNodeFlag } from "./runtimes.mjs";
 
 /** The checks of `npm run verify <name>`. Each has a command of the same name below. */
 const checks = {
@@ -27,7 +25,7 @@ const checks = {
   queue: "Run an application that removes jobs and awaits their outcomes under simulated faults",
   avro: "Compare Avro compatibility verdicts with Apache Avro's on generated schemas (needs Java and Maven)",
   registry: "Compare the schema registry with a running Confluent Schema Registry on generated requests",
-  runtimes: "Run the tests on Node.js 24, the queue on Bun and Deno, and the release check with npm 12",
+  runtimes: "Run the queue on Bun and Deno, and the release check with npm 12",
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
   examples: "Run the examples, the guides and the files in deploy/",
@@ -39,7 +37,6 @@ const checks = {
 
 const [first, ...others] = process.argv.slice(2);
 const [command, ...rest] = first === "verify" && Object.hasOwn(checks, others[0] ?? "") ? others : [first, ...others];
-const tsx = join(root, "node_modules/tsx/dist/cli.mjs");
 const exclusively = (work) => withLock(join(root, ".turbo/checkout.lock"), work);
 const turbo = (...tasks) =>
   exclusively(() => run("turbo", ["run", ...tasks, "--output-logs=errors-only", "--log-order=grouped"]));
@@ -207,10 +204,10 @@ const commands = {
     foreground(join(root, "tools/checks/all-tests.mjs"), rest);
   },
   "raft:fuzz"() {
-    foreground(tsx, ["tools/fuzz/raft/main.ts", ...rest]);
+    foreground("tools/fuzz/raft/main.ts", rest);
   },
   "raft:bugs"() {
-    foreground(tsx, ["tools/fuzz/raft/main.ts", "--bugs", ...rest]);
+    foreground("tools/fuzz/raft/main.ts", ["--bugs", ...rest]);
   },
   reference() {
     const generators = [
@@ -235,20 +232,14 @@ const commands = {
     run("node", [join(root, "tools/compat/raft-runtimes.mjs"), ...rest]);
   },
   bench() {
-    try {
-      const { version, others } = takeNodeFlag(rest);
-      bench(version, ...others);
-    } catch (error) {
-      console.error(error.message);
-      process.exitCode = 1;
-    }
+    bench(...rest);
   },
   "raft:tla"() {
-    run("tsx", ["tools/fuzz/tla/main.ts", ...rest]);
+    foreground("tools/fuzz/tla/main.ts", rest);
   },
   "raft:linearizable"() {
     turbo("build", "--filter=@chronik/raft-node");
-    foreground(tsx, ["tools/fuzz/linearizable/main.ts", ...rest]);
+    foreground("tools/fuzz/linearizable/main.ts", rest);
   },
   sim() {
     simulator(...rest);
@@ -272,7 +263,7 @@ const commands = {
   fuzz() {
     // Request timings must reflect the published build.
     turbo("build", "--filter=@chronik/server");
-    foreground(tsx, ["tools/fuzz/requests/main.ts", ...rest]);
+    foreground("tools/fuzz/requests/main.ts", rest);
   },
   "chaos:kafka"() {
     turbo("build", "--filter=@chronik/chaos-cli");
@@ -285,25 +276,20 @@ const commands = {
 };
 
 /** Runs a benchmark, or lists them all if the name is missing or unknown. */
-function bench(version, name, ...args) {
+function bench(name, ...args) {
   const benchmark = Object.hasOwn(benchmarks, name ?? "") ? benchmarks[name] : undefined;
-  const nodeFlag = `--node <version> runs a benchmark and its nodes on this Node.js, such as 26 (default ${BENCH_NODE})`;
   if (benchmark !== undefined) {
-    const isHelp = args.includes("--help") || args.includes("-h");
-    const node = isHelp ? undefined : installNode(version);
     // Keep standard output for the benchmark, which may print JSON.
     if (!benchmark.source)
       run("turbo", ["run", "build", `--filter=${benchmark.package}`, "--output-logs=errors-only"], {
         stdio: [0, 2, 2],
       });
-    if (isHelp) console.log(`${nodeFlag}\n`);
-    if (benchmark.source) runSource(benchmark.file, args, node);
-    else foreground(tsx, [benchmark.file, ...args], [], node);
+    if (benchmark.source) runSource(benchmark.file, args);
+    else foreground(benchmark.file, args);
     return;
   }
   console.log("npm run bench -- <name> [options] (see <name> --help), where <name> is one of");
   for (const [known, { what }] of Object.entries(benchmarks)) console.log(`  ${known.padEnd(12)}${what}`);
-  console.log(nodeFlag);
   if (name !== undefined && name !== "--help") process.exitCode = 1;
 }
 
@@ -316,17 +302,16 @@ function storageChecks(...args) {
   runSource("packages/verification/src/storage/main.ts", args);
 }
 
-function runSource(file, args, node) {
-  const loader = pathToFileURL(join(root, "node_modules/tsx/dist/loader.mjs")).href;
-  foreground(join(root, file), args, ["--conditions=source", "--import", loader], node);
+function runSource(file, args) {
+  foreground(join(root, file), args, ["--conditions=source"]);
 }
 
 /** Runs a Node.js program in the foreground, forwards signals to it, and exits with its exit code. */
-function foreground(file, args, nodeFlags = [], node = undefined) {
-  const child = spawn(node ?? process.execPath, [...nodeFlags, file, ...args], {
+function foreground(file, args, nodeFlags = []) {
+  const child = spawn(process.execPath, [...nodeFlags, file, ...args], {
     cwd: root,
     stdio: "inherit",
-    env: node === undefined ? toolEnvironment() : nodeEnvironment(node),
+    env: toolEnvironment(),
   });
   // On Windows the console notifies the child too, and forwarding a signal would kill it.
   const forward = process.platform === "win32" ? () => {} : (signal) => child.kill(signal);

@@ -1,15 +1,9 @@
-export const NODE_VERSIONS: Readonly<Record<string, string>>;
-export const OLDEST_NODE_VERSION: string;
-export const IMAGE_NODE: string;
-export const BENCH_NODE: string;
+export const NODE_VERSIONS: readonly string[];
 export const WINE_NODE_VERSION: string;
 export const BUN_VERSION: string;
 export const DENO_VERSION: string;
 export const NPM_VERSION: string;
-export function resolveNodeVersion(wanted: string): string;
-export function takeNodeFlag(args: readonly string[]): { version: string; others: string[] };
-export function installNode(wanted: string): string;
+export function installNode(version: string): string;
 export function installBun(): string;
 export function installDeno(): string;
 export function installNpm(): string;
-export function nodeEnvironment(node: string): NodeJS.ProcessEnv;

@@ -32,7 +32,7 @@ export async function writeSerde(): Promise<void> {
     bundle: true,
     format: "cjs",
     platform: "node",
-    target: "node24",
+    target: "node26",
     metafile: true,
     plugins: [licenses],
   });

@@ -56,7 +56,7 @@ async function writeCommonJs(): Promise<void> {
     outfile: "dist/index.cjs",
     format: "cjs",
     platform: "node",
-    target: "node24",
+    target: "node26",
     define: { "import.meta.url": "importMetaUrl" },
     // The banner precedes esbuild's own directive, which then has no effect.
     banner: { js: '"use strict";\nconst importMetaUrl = require("node:url").pathToFileURL(__filename).href;' },
@@ -79,7 +79,7 @@ async function writeSdks(): Promise<void> {
     minify: true,
     format: "cjs",
     platform: "node",
-    target: "node24",
+    target: "node26",
     metafile: true,
     plugins: [licenses],
   });

@@ -121,7 +121,7 @@ function check({ seed, store }: RunResult): void {
     // A removed job has an outcome if an earlier attempt was interrupted after it had stored one.
     if (hasNone && removal !== undefined && removal !== "too late") continue;
     if (isExclusive(number)) {
-      const isFree = holder === null || (store.get<number>(`ended:${holder}`) ?? Infinity) <= added.atMs;
+      const isFree: boolean = holder === null || (store.get<number>(`ended:${holder}`) ?? Infinity) <= added.atMs;
       assert.ok(isFree, `job ${number} was added while job ${holder} held its id`);
       holder = number;
     }

@@ -6,12 +6,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { root, run } from "../../scripts/bootstrap.mjs";
-import { installNode, NODE_VERSIONS, OLDEST_NODE_VERSION } from "../../scripts/runtimes.mjs";
+import { installNode, NODE_VERSIONS } from "../../scripts/runtimes.mjs";
 import { bunCommand, denoCommand, OFFLINE } from "./runtimes/bun-and-deno.mjs";
 
-const NODES = [OLDEST_NODE_VERSION, ...Object.values(NODE_VERSIONS)];
 const RUNTIMES = {
-  ...Object.fromEntries(NODES.map((version) => [`Node ${version}`, [installNode(version)]])),
+  ...Object.fromEntries(NODE_VERSIONS.map((version) => [`Node ${version}`, [installNode(version)]])),
   Bun: bunCommand(),
   Deno: denoCommand(),
 };

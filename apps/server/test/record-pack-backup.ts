@@ -2,7 +2,7 @@
  * Records `pack-backup.json.br`: the data directory and the bucket of a node at feature level 22, which kept tiered
  * records in the packs of its restore points. It needs a built checkout of such a version, for example commit 82818b6b:
  *
- * `node --import tsx apps/server/test/record-pack-backup.ts <checkout>`
+ * `node apps/server/test/record-pack-backup.ts <checkout>`
  */
 import * as fs from "node:fs";
 import { createRequire } from "node:module";

@@ -42,7 +42,7 @@ export function sendRequest<Api extends AnyApi>(
     socket.setTimeout(RESPONSE_MS_MAX, () => socket.destroy(new Error(`no response within ${RESPONSE_MS_MAX} ms`)));
     socket.on("error", reject);
     socket.on("close", () => reject(new Error("the node closed the connection")));
-    socket.on("data", (bytes) => {
+    socket.on("data", (bytes: Buffer) => {
       received = Buffer.concat([received, bytes]);
       if (received.length < 4 || received.length < 4 + received.readInt32BE(0)) return;
       resolve(decodeResponse({ api, version, frame: received.subarray(4) }).body as ResponseOf<Api>);

@@ -191,7 +191,7 @@ it("garbage on the Kafka port closes only that connection", async () => {
   // ApiVersions v0, correlation id 7, no client id.
   polite.write(Buffer.from("0000000a0012000000000007ffff", "hex"));
   let response = Buffer.alloc(0);
-  polite.on("data", (bytes) => {
+  polite.on("data", (bytes: Buffer) => {
     response = Buffer.concat([response, bytes]);
   });
   await eventually("a response", async () => response.length >= 10);

@@ -1,4 +1,4 @@
-/** Hides the warning that Node.js 24 prints for a harmless negative timeout in KafkaJS 2.2.4. Others still appear. */
+/** Hides the warning that Node.js prints for a harmless negative timeout in KafkaJS 2.2.4. Others still appear. */
 export function hideKafkaJsWarning(): void {
   const listeners = process.listeners("warning");
   process.removeAllListeners("warning").on("warning", (warning) => {

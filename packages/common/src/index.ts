@@ -20,7 +20,6 @@ export {
   type Voter,
 } from "./endpoint.ts";
 export { existingDirectory } from "./existing-directory.ts";
-export { groupBy } from "./group-by.ts";
 export { LOG_LEVELS, type LogLevel, type LogSink } from "./log-sink.ts";
 export { nodeClock } from "./node-clock.ts";
 export { assumeUtc, parseTime } from "./parse-time.ts";

@@ -105,7 +105,7 @@ export class WorkerPool<Job, Result> {
     }
     thread.unref();
     thread.on("message", (result: Result) => this.#onResult(thread, result));
-    thread.on("error", (error) => this.#onError(thread, error));
+    thread.on("error", (error: Error) => this.#onError(thread, error));
     thread.on("exit", (code) => {
       // A thread that has failed or was closed has already been removed.
       if (this.#threads.has(thread)) this.#onError(thread, new Error(`it exited with code ${code}`));

@@ -51,7 +51,7 @@ describe("folding", () => {
   test("is not required: a runtime without WebAssembly gets the same CRC", () => {
     const program = `import { crc32c } from "@chronik/crc32c";
       console.log(typeof WebAssembly, crc32c(new Uint8Array(100_000).fill(7)));`;
-    const flags = ["--import=tsx", "--conditions=source", "--input-type=module"];
+    const flags = ["--conditions=source", "--input-type=module"];
     const source = `delete globalThis.WebAssembly; ${program}`;
     const output = execFileSync(process.execPath, [...flags, "--eval", source], { cwd: import.meta.dirname });
     expect(String(output).trim()).toBe(`undefined ${reference(new Uint8Array(100_000).fill(7))}`);

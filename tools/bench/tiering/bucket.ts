@@ -46,7 +46,7 @@ export async function downloadObjects(store: Store, objects: readonly StoredObje
         return { stdout: error.stdout ?? "", stderr: error.stderr };
       },
     );
-    const results = new Set(stdout.split("\n"));
+    const results = new Set(String(stdout).split("\n"));
     urls = urls.filter((url) => !results.has(`0 ${url}`));
     if (urls.length === 0) return;
     if (attempt === ATTEMPTS_MAX) throw new Error(`curl failed ${attempt} times to download ${urls[0]}: ${stderr}`);

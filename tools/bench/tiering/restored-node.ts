@@ -39,7 +39,11 @@ export async function restoreNode(store: Store, { prefix, url }: Backup, options
   const restore = [...args, "restore", "--from", url, "--data", dataDir, "--yes"];
   await promisify(execFile)(program!, restore, { signal }).catch((error: ExecFileException) => {
     signal.throwIfAborted();
-    const reason = error.stderr?.trim().split("\n").at(-1) || error.message;
+    const reason =
+      String(error.stderr ?? "")
+        .trim()
+        .split("\n")
+        .at(-1) || error.message;
     throw new Error(`chronik restore exited with ${error.signal ?? `code ${error.code}`}: ${reason}`);
   });
   // The empty cluster id makes the node use the one in its data directory.

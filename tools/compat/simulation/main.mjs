@@ -15,7 +15,7 @@ const USAGE = `Usage: npm run verify simulation -- [options]
 
   --only <part>  Run one part:
                    runners        vitest, Jest and node:test, each with KafkaJS and @platformatic/kafka
-                   repeatability  every seed in two fresh processes, on Node.js 24 and on Node.js 26
+                   repeatability  every seed in two fresh processes
                    corpus         twelve services with one bug each, which must fail, and their corrected twins
                    comparison     the corpus without its checks, compared with runs without faults
                    command        chronik-simulate, with the replay command and the test file that it prints

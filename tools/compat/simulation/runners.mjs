@@ -14,7 +14,7 @@ const RUNNERS = {
   jest: {
     from: "@jest/globals",
     command: `npx jest --runInBand --testSequencer=./sequencer.cjs --testTimeout=${TIMEOUT_MS}`,
-    // On Node.js 24, a client that this mode loads before the simulator keeps the real `crypto.randomUUID`.
+    // As the reference says.
     esm: { flags: ["--setupFiles=@chronik/simulator"], environment: { NODE_OPTIONS: "--experimental-vm-modules" } },
   },
   "node:test": { from: "node:test", command: "node --test --test-concurrency=1" },

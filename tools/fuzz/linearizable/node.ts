@@ -45,7 +45,7 @@ const methods = {
     });
     log("opened", node.status());
     for (const event of ["leader", "members", "snapshot", "removed", "warning"] as const) {
-      node.on(event, (detail: unknown) => log(event, detail));
+      node.on(event, (detail?: unknown) => log(event, detail));
     }
   },
   status: () => node.status(),

@@ -15,8 +15,6 @@ export interface Arguments {
   readonly recoveries: number;
   readonly jobs: number;
   readonly twice: boolean;
-  /** Major versions of Node to compare hashes between. */
-  readonly acrossNodes: readonly number[] | undefined;
   readonly only: string;
   readonly historyAlone: boolean;
 }
@@ -43,7 +41,6 @@ export const FUZZ_HELP = `Run simulated Raft groups over a range of seeds, and c
   --recoveries R     Run R quorum recoveries before each scenario (default 5)
   --twice            Run every seed twice and require identical runs
   --hashes           Print the hash of every seed's run (default ${HASHES_SEEDS} seeds)
-  --across-nodes V   Compare the hashes across these Node versions, e.g. 24,26
   --history-alone    Check reads against the client history only, not their read index
   --help             Show this help
 
@@ -68,9 +65,8 @@ Exit code: 0 if every bug was caught, 1 if one was missed, 2 for invalid argumen
 /** @throws {UsageError} */
 export function parseArguments(argv: readonly string[]): Arguments {
   const values = parse(argv);
-  const injectsBugs = values.bugs === true || values.planted === true;
-  const across = values["across-nodes"];
-  const hashes = values.hashes === true || across !== undefined;
+  const injectsBugs = values.bugs === true;
+  const hashes = values.hashes === true;
   if (values.seed !== undefined && (values.seeds !== undefined || values.minutes !== undefined)) {
     throw new UsageError("--seed cannot be combined with --seeds or --minutes");
   }
@@ -97,14 +93,13 @@ export function parseArguments(argv: readonly string[]): Arguments {
     recoveries: integer("recoveries", values.recoveries ?? "5", 0, 999),
     jobs: integer("jobs", values.jobs ?? `${availableParallelism()}`, 1, 256),
     twice: values.twice === true,
-    acrossNodes: across === undefined ? undefined : across.split(",").map((version) => major(version)),
     only: values.only ?? "",
     historyAlone: values["history-alone"] === true,
   };
 }
 
 const SEED_MAX = 1_000_000_000;
-const FUZZ_ONLY = ["seed", "minutes", "twice", "hashes", "across-nodes"] as const;
+const FUZZ_ONLY = ["seed", "minutes", "twice", "hashes"] as const;
 const BUGS_ONLY = ["only"] as const;
 
 function parse(argv: readonly string[]) {
@@ -121,11 +116,9 @@ function parse(argv: readonly string[]) {
         recoveries: { type: "string" },
         jobs: { type: "string" },
         only: { type: "string" },
-        "across-nodes": { type: "string" },
         twice: { type: "boolean" },
         hashes: { type: "boolean" },
         bugs: { type: "boolean" },
-        planted: { type: "boolean" }, // Deprecated alias of --bugs.
         "history-alone": { type: "boolean" },
         help: { type: "boolean", short: "h" },
       },
@@ -147,10 +140,4 @@ function positive(name: string, text: string): number {
   const value = Number(text);
   if (text.trim() !== "" && Number.isFinite(value) && value > 0) return value;
   throw new UsageError(`--${name} takes a positive number, not "${text}"`);
-}
-
-function major(text: string): number {
-  const value = Number(text);
-  if (Number.isInteger(value) && value >= 24 && value <= 99) return value;
-  throw new UsageError(`--across-nodes takes major versions of Node from 24 on, as in 24,26, not "${text}"`);
 }

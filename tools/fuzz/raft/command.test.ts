@@ -10,12 +10,10 @@ describe("the command line", () => {
   test("has a default for everything", () => {
     expect(parseArguments([])).toMatchObject({ mode: "fuzz", from: 1, seeds: 100, chaosMs: 3_000, walks: 25 });
     expect(parseArguments(["--bugs"])).toMatchObject({ mode: "bugs", seeds: 3_000, only: "" });
-    expect(parseArguments(["--planted"])).toMatchObject({ mode: "bugs", seeds: 3_000, only: "" });
     expect(parseArguments(["--seed", "42"])).toMatchObject({ mode: "fuzz", from: 42, seeds: 1, seed: 42 });
     expect(parseArguments(["--minutes", "0.5"])).toMatchObject({ seeds: undefined, minutes: 0.5 });
-    expect(parseArguments(["--across-nodes", "24,26"])).toMatchObject({
+    expect(parseArguments(["--hashes"])).toMatchObject({
       mode: "hashes",
-      acrossNodes: [24, 26],
       seeds: 20,
     });
   });
@@ -32,7 +30,6 @@ describe("the command line", () => {
     [["--seed", "1", "--seeds", "2"], "--seed cannot be combined"],
     [["--seeds", "1", "--minutes", "2"], "exclude each other"],
     [["--hashes", "--twice"], "exclude each other"],
-    [["--across-nodes", "22"], "--across-nodes takes major versions of Node"],
     [["--only", "x"], "--only belongs to raft:bugs"],
     [["--bugs", "--twice"], "--twice belongs to raft:fuzz"],
   ])("%j is rejected with a one-sentence error", (argv, sentence) => {
@@ -42,7 +39,7 @@ describe("the command line", () => {
 
   test("reports a usage error without a stack trace and exits with code 2", () => {
     const main = fileURLToPath(new URL("./main.ts", import.meta.url));
-    const run = spawnSync(process.execPath, ["--import", "tsx", main, "--jobs", "none"], { encoding: "utf8" });
+    const run = spawnSync(process.execPath, [main, "--jobs", "none"], { encoding: "utf8" });
     expect(run.stderr.trim()).toBe('--jobs takes an integer from 1 to 256, not "none"; see --help');
     expect(run.stdout).toBe("");
     expect(run.status).toBe(2);

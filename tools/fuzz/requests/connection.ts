@@ -11,7 +11,7 @@ export class Connection {
 
   constructor(port: number) {
     this.#socket = connect({ port, host: "127.0.0.1", noDelay: true });
-    this.#socket.on("data", (bytes) => this.#receive(bytes));
+    this.#socket.on("data", (bytes: Buffer) => this.#receive(bytes));
     // Errors surface in the node's log or as a closed connection.
     this.#socket.on("error", () => undefined);
     this.#socket.on("close", () => {

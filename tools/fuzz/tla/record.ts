@@ -1,7 +1,7 @@
 /*
  * Writes traces to stdout as ndjson. Each run starts with the line `{"run":"<scenario>","seed":<seed>}`.
  *
- * Usage: `npx tsx tools/fuzz/tla/record.ts [--seeds 6] [--seed 1]`
+ * Usage: `node tools/fuzz/tla/record.ts [--seeds 6] [--seed 1]`
  */
 import { parseArgs } from "node:util";
 import { formatTraceEvent } from "../../../packages/raft-core/src/index.ts";

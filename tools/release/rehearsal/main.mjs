@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { root } from "../../../scripts/bootstrap.mjs";
-import { installNode, NODE_VERSIONS, OLDEST_NODE_VERSION } from "../../../scripts/runtimes.mjs";
+import { installNode, NODE_VERSIONS } from "../../../scripts/runtimes.mjs";
 import { command } from "../command.mjs";
 import { installingFromNpm } from "../install-source.mjs";
 import { publicPackages, readManifest } from "../public-packages.mjs";
@@ -33,8 +33,7 @@ if (directories.length < names.length || directories.length === 0) {
   process.exit(1);
 }
 const { verdaccio, render } = installTools();
-const nodeVersions = [OLDEST_NODE_VERSION, ...Object.values(NODE_VERSIONS)];
-const nodes = new Map(nodeVersions.map((version) => [version, dirname(installNode(version))]));
+const nodes = new Map(NODE_VERSIONS.map((version) => [version, dirname(installNode(version))]));
 const scratch = mkdtempSync(join(tmpdir(), "chronik-release-"));
 const registry = fork(join(import.meta.dirname, "registry.mjs"), [verdaccio, scratch], {
   stdio: ["ignore", 2, 2, "ipc"],

@@ -15,8 +15,7 @@ it("collects garbage whenever the buffers have grown by 16 MiB, but not again fo
 });
 
 it("frees the buffers of a thread's job before its next job, on a node with less than 2 GiB", async () => {
-  const load = (path: string) => `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))})
-    .then(({ register }) => (register(), import(${JSON.stringify(new URL(path, import.meta.url).href)})))`;
+  const load = (path: string) => `import(${JSON.stringify(new URL(path, import.meta.url).href)})`;
   const thread = `${load("./garbage.ts")}.then(({ collectingGarbage, externalBytes }) => {
     const sizes = [];
     const handle = collectingGarbage(() => {
@@ -35,9 +34,7 @@ it("frees the buffers of a thread's job before its next job, on a node with less
 }, 120_000);
 
 it("frees new buffers after a few megabytes", async () => {
-  const program = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(async ({ register }) => {
-    register();
-    const { externalBytes, newGarbageCheck } = await import(${JSON.stringify(import.meta.resolve("./garbage.ts"))});
+  const program = `import(${JSON.stringify(import.meta.resolve("./garbage.ts"))}).then(async ({ externalBytes, newGarbageCheck }) => {
     const [check, start] = [newGarbageCheck(gc), externalBytes()];
     let peak = 0;
     for (let count = 0; count < 30; count++) {

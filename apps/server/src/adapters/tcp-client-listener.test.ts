@@ -143,7 +143,7 @@ describe("a connection", () => {
     const socket = await dial(port);
     await vi.waitFor(() => expect(sessions).toHaveLength(1));
     const chunks: Buffer[] = [];
-    socket.on("data", (bytes) => void chunks.push(bytes));
+    socket.on("data", (bytes: Buffer) => void chunks.push(bytes));
     const session = sessions[0]!;
     session.connection.write([Buffer.alloc(3_000_000, 7)]);
     session.connection.close("enough");

@@ -162,14 +162,9 @@ async function lockElsewhere(directory: string) {
   const module = new URL("./directory-lock.ts", import.meta.url).pathname;
   const script = `import { ${DirectoryLock.name} as Lock } from ${JSON.stringify(module)};
     globalThis.lock = await Lock.acquire(process.argv[1]); console.log("locked"); setInterval(() => {}, 1000);`;
-  const tsx = import.meta.resolve("tsx");
-  const child = spawn(
-    process.execPath,
-    ["--conditions=source", "--import", tsx, "--input-type=module", "-e", script, directory],
-    {
-      stdio: ["ignore", "pipe", "inherit"],
-    },
-  );
+  const child = spawn(process.execPath, ["--conditions=source", "--input-type=module", "-e", script, directory], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   await once(child.stdout, "data");
   return child;
 }

@@ -56,14 +56,9 @@ async function ownElsewhere(kernel = "elsewhere"): Promise<ChildProcess> {
     });
     console.log("owns it");
     setInterval(() => file.write([Buffer.from("x")], file.size()), 5);`;
-  const tsx = import.meta.resolve("tsx");
-  const child = spawn(
-    process.execPath,
-    ["--conditions=source", "--import", tsx, "--input-type=module", "-e", script, directory],
-    {
-      stdio: ["ignore", "pipe", "pipe"],
-    },
-  );
+  const child = spawn(process.execPath, ["--conditions=source", "--input-type=module", "-e", script, directory], {
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   children.push(child);
   await once(child.stdout, "data", { signal: AbortSignal.timeout(WAIT.timeout) });
   return child;

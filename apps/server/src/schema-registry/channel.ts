@@ -1,6 +1,8 @@
-import type { MessagePort, Worker } from "node:worker_threads";
-
-export type Port = Worker | MessagePort;
+/** A worker or a message port. */
+export interface Port {
+  on(event: "message", listener: (message: Message) => void): unknown;
+  postMessage(message: unknown): void;
+}
 
 type Methods<Api> = { readonly [Name in keyof Api]: (...args: never[]) => unknown };
 

@@ -31,10 +31,7 @@ it("takes another port only if its port is optional", async () => {
 });
 
 it("restarts a failed thread on the same port", { tags: "long" }, async () => {
-  const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
-    register();
-    return import(${JSON.stringify(new URL("./registry-worker.ts", import.meta.url).href)});
-  })`;
+  const load = `import(${JSON.stringify(new URL("./registry-worker.ts", import.meta.url).href)})`;
   const workers: Worker[] = [];
   const registry = await plan(0, false, (...rest) => {
     workers.push(new Worker(load, { eval: true, execArgv: ["--conditions=source"] }));

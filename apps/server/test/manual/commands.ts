@@ -85,9 +85,7 @@ export class Commands {
     return new RegExp(`^  "?${name}"?: "`, "m").test(this.#read("scripts/run.mjs"));
   }
 
-  #benchProblems([name = "", ...all]: readonly string[]): string[] {
-    // The launcher takes this flag and its value, for every benchmark.
-    const words = all.filter((word, index) => word !== "--node" && all[index - 1] !== "--node");
+  #benchProblems([name = "", ...words]: readonly string[]): string[] {
     const file = new RegExp(`\\b${name}"?: \\{[^}]*?file: "(.+?)"`).exec(this.#read("scripts/run.mjs"))?.[1];
     return file === undefined
       ? [`there is no benchmark ${name}`]

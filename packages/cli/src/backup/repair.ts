@@ -3,7 +3,7 @@ import { type OffsetRange, timeText } from "@chronik/backup";
 import { parseStoreUrl } from "@chronik/backup/node";
 import { LEVELS } from "@chronik/broker/internal";
 import { type Cluster, keyOf, withRetries } from "@chronik/client";
-import { counted, groupBy, UsageError } from "@chronik/common";
+import { counted, UsageError } from "@chronik/common";
 import { LOST_BACKUPS_MAX } from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm, type Terminal } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
@@ -150,7 +150,7 @@ function findingLines(repairs: readonly PartitionRepair[], dryRun: boolean): str
     ].map((line) => `${keyOf(repair)}${repair.isDeleted ? " (deleted)" : ""}: ${line}`),
   );
   const failed = repairs.filter(({ failure }) => failure !== null);
-  for (const [failure, group] of groupBy(failed, (repair) => repair.failure)) {
+  for (const [failure, group] of Map.groupBy(failed, (repair) => repair.failure)) {
     const more = group.length > NAMES_MAX ? ` and ${group.length - NAMES_MAX} more` : "";
     lines.push(`cannot check ${group.slice(0, NAMES_MAX).map(keyOf).join(", ")}${more}: ${failure}`);
   }

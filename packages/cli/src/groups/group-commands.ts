@@ -19,7 +19,7 @@ import {
   resetOffsets,
   unknownGroup,
 } from "@chronik/client";
-import { counted, groupBy } from "@chronik/common";
+import { counted } from "@chronik/common";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { previewAndApply } from "../destructive-change.ts";
 import { Failures } from "../failures.ts";
@@ -80,7 +80,7 @@ function totalLag({ partitions }: GroupDescription): string {
 
 function shareLinesOf(description: GroupDescription): string[] {
   const { group, state, members, partitions } = description;
-  const assigned = groupBy(
+  const assigned = Map.groupBy(
     members.flatMap((member) => member.partitions),
     keyOf,
   );

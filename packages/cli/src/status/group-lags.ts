@@ -14,7 +14,6 @@ import {
   shareOffsetsOn,
   within,
 } from "@chronik/client";
-import { groupBy } from "@chronik/common";
 import { errorCodes, offsetFetch } from "@chronik/kafka-protocol";
 import type { GroupLag } from "./cluster-status.ts";
 import type { ReplicatedPartition } from "./replicas.ts";
@@ -97,7 +96,7 @@ async function readOffsets(
   timestamp: number,
 ): Promise<ReadonlyMap<string, number>> {
   const query = { timestamp, isolation: "read_uncommitted" } as const;
-  const leaders = groupBy(partitions, ({ leader }) => leader!);
+  const leaders = Map.groupBy(partitions, ({ leader }) => leader!);
   const found = await Promise.all([...leaders].map(([leader, own]) => offsetsOnLeader(cluster, leader, own, query)));
   return new Map(found.flat());
 }

@@ -1,5 +1,4 @@
 import { type Cluster, EARLIEST, findAvailableOffsets, keyOf, LATEST } from "@chronik/client";
-import { groupBy } from "@chronik/common";
 import { describeConfigs } from "@chronik/kafka-protocol";
 import { partitionsOf } from "../status/replicas.ts";
 
@@ -28,7 +27,7 @@ export async function describeTopics(cluster: Cluster, names: readonly string[])
   const starts = await findAvailableOffsets(cluster, led, EARLIEST);
   const ends = await findAvailableOffsets(cluster, led, LATEST);
   const configs = await readConfigs(cluster, names);
-  const byTopic = groupBy(all, ({ topic }) => topic);
+  const byTopic = Map.groupBy(all, ({ topic }) => topic);
   return described.topics.map(({ name }) => ({
     topic: name!,
     configs: configs.get(name!) ?? [],

@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { deleteGroups, errorCodes, offsetCommit } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
@@ -71,10 +70,10 @@ export async function planOffsetReset(cluster: Cluster, group: string, reset: Of
  * @throws ClientError if a partition is repeated or does not exist, or if an offset is outside its log.
  */
 export async function checkOffsets(cluster: Cluster, offsets: readonly CommittedOffset[]): Promise<void> {
-  for (const [key, same] of groupBy(offsets, keyOf)) {
+  for (const [key, same] of Map.groupBy(offsets, keyOf)) {
     if (same.length > 1) throw new ClientError("REFUSED", `${key} is given more than once; remove all but one offset`);
   }
-  for (const [topic, own] of groupBy(offsets, (each) => each.topic)) {
+  for (const [topic, own] of Map.groupBy(offsets, (each) => each.topic)) {
     await selectPartitions(
       cluster,
       topic,

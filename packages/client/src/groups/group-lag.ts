@@ -1,6 +1,5 @@
 /** Consumer lag, computed the same way for the commands and the console. */
 
-import { groupBy } from "@chronik/common";
 import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { OffsetGaps } from "../topics/offset-gaps.ts";
 import { EARLIEST, LATEST } from "../topics/offsets.ts";
@@ -51,7 +50,7 @@ export async function readLags<Partition extends TopicPartition>(
   lookUp: LookUpOffsets<Partition>,
   readGaps: (partitions: readonly Partition[]) => Promise<OffsetGaps>,
 ): Promise<PartitionLag[][]> {
-  const byTopic = groupBy(existing, ({ topic }) => topic);
+  const byTopic = Map.groupBy(existing, ({ topic }) => topic);
   const consumed = new Set<Partition>();
   const withStart = new Set<Partition>();
   const positions = groups.map((group) => {

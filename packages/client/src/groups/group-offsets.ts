@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { errorCodes, offsetCommit, offsetDelete, offsetFetch } from "@chronik/kafka-protocol";
 import { type Cluster, withRetries } from "../cluster.ts";
 import type { TopicPartition } from "../topics/partitions.ts";
@@ -37,7 +36,7 @@ export async function committedOn(
 ): Promise<CommittedOffset[]> {
   const topics =
     partitions &&
-    [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => {
+    [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => {
       return { name, partitionIndexes: own.map(({ partition }) => partition) };
     });
   // Version 8 and later batch several groups.
@@ -64,7 +63,7 @@ export interface Commit {
 /** @throws ClientError if the coordinator rejects the commit. */
 export async function commitOffsets(cluster: Cluster, { group, offsets, member }: Commit): Promise<void> {
   if (offsets.length === 0) return;
-  const topics = [...groupBy(offsets, ({ topic }) => topic)].map(([name, own]) => ({
+  const topics = [...Map.groupBy(offsets, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map(({ partition, offset }) => {
       return { partitionIndex: partition, committedOffset: offset, committedMetadata: "" };
@@ -93,7 +92,7 @@ export async function deleteCommitted(
   group: string,
   partitions: readonly TopicPartition[],
 ): Promise<void> {
-  const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => {
+  const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => {
     return { name, partitions: own.map(({ partition }) => ({ partitionIndex: partition })) };
   });
   const response = await cluster.request(await cluster.coordinatorOf(group), offsetDelete, { groupId: group, topics });

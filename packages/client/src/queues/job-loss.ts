@@ -2,7 +2,7 @@
  * Describes the unfinished jobs that an administrative change would remove or skip. A failed read becomes a warning
  * too, because it must neither prevent the change nor suggest that no job is lost.
  */
-import { counted, groupBy } from "@chronik/common";
+import { counted } from "@chronik/common";
 import { ACCEPTS_DEAD_LETTERS } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
@@ -134,7 +134,7 @@ export async function jobLossOfReset(
   offsets: readonly CommittedOffset[],
   createsShareGroup = false,
 ): Promise<string[]> {
-  const byTopic = groupBy(offsets, ({ topic }) => topic);
+  const byTopic = Map.groupBy(offsets, ({ topic }) => topic);
   const describe = () => Array.from(byTopic, ([topic, own]) => describeLoss(cluster, topic, group, limitOf(own)));
   return createsShareGroup ? (await Promise.all(describe())).flat() : forShareGroup(cluster, group, describe);
 }

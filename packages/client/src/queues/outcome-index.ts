@@ -1,5 +1,5 @@
 /** Remembers where the outcomes of a queue are, so that each record of the outcome topic is scanned only once. */
-import { groupBy, nodeClock } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { errorCodes, metadata } from "@chronik/kafka-protocol";
 import type { Cluster } from "../cluster.ts";
 import { readConfigs } from "../configs/configs.ts";
@@ -135,7 +135,7 @@ export class OutcomeIndex {
    */
   async load(entries: readonly OutcomeEntry[]): Promise<Map<OutcomeEntry, JobOutcome>> {
     const loaded = new Map<OutcomeEntry, JobOutcome>();
-    for (const [partition, own] of groupBy(entries, (entry) => entry.partition)) {
+    for (const [partition, own] of Map.groupBy(entries, (entry) => entry.partition)) {
       const byOffset = new Map(own.map((entry) => [entry.offset, entry]));
       const offsets = [...byOffset.keys()].sort((a, b) => a - b);
       const end = offsets.at(-1)! + 1;

@@ -1,5 +1,4 @@
 /** Finds waiting and active jobs by id. */
-import { groupBy } from "@chronik/common";
 import type { DecodedRecord } from "@chronik/kafka-protocol";
 import type { Cluster } from "../cluster.ts";
 import type { JobEntry } from "./job-entry.ts";
@@ -99,7 +98,7 @@ export async function findMatches(
 ): Promise<Matches> {
   const matches = new Map(queries.map((query) => [query, [] as Match[]]));
   const isOpen = (query: JobQuery) => !query.signal?.aborted && (query.wantsAll || matches.get(query)!.length === 0);
-  const byId = groupBy(queries, ({ id }) => id);
+  const byId = Map.groupBy(queries, ({ id }) => id);
   for await (const { jobs } of readJobs(cluster, source, ranges, 0)) {
     for (const job of jobs) {
       const { timestamp } = job.record;

@@ -1,5 +1,4 @@
 /** Converts between reassignments and the fields of AlterPartitionReassignments. */
-import { groupBy } from "@chronik/common";
 import { alterPartitionReassignments, errorCodes, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import type { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
@@ -13,7 +12,7 @@ export function requestTopics(
   moves: readonly Reassignment[],
   targetOf: TargetOf,
 ): RequestInputOf<typeof alterPartitionReassignments>["topics"] {
-  return [...groupBy(moves, ({ topic }) => topic)].map(([name, own]) => ({
+  return [...Map.groupBy(moves, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map((move) => ({ partitionIndex: move.partition, replicas: targetOf(move) })),
   }));

@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { electLeaders, errorCodes } from "@chronik/kafka-protocol";
 import type { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
@@ -21,7 +20,7 @@ export async function electPartitionLeaders(
 ): Promise<Election[]> {
   const elections: Election[] = [];
   for (let at = 0; at < partitions.length; at += PARTITIONS_AT_ONCE) {
-    const byTopic = groupBy(partitions.slice(at, at + PARTITIONS_AT_ONCE), ({ topic }) => topic);
+    const byTopic = Map.groupBy(partitions.slice(at, at + PARTITIONS_AT_ONCE), ({ topic }) => topic);
     const topicPartitions = [...byTopic].map(([topic, own]) => {
       return { topic, partitions: own.map(({ partition }) => partition) };
     });

@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { alterPartitionReassignments, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
 import { cancelReassignments as cancelOperation } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
@@ -68,7 +67,7 @@ function replacedError(move: Reassignment): ClientError {
 
 /** Apache Kafka and older nodes have no conditional cancellation, so they receive an unconditional one. */
 async function cancelIfUnchanged(cluster: Cluster, moves: readonly Reassignment[]): Promise<ReassignmentOutcome[]> {
-  const topics = [...groupBy(moves, ({ topic }) => topic)].map(([name, own]) => ({
+  const topics = [...Map.groupBy(moves, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map(({ partition: partitionIndex, from, to }) => ({ partitionIndex, from, to })),
   }));

@@ -11,7 +11,6 @@
  * A marker is written no later than its setting and removed no earlier, so a killed process leaves nothing unmarked.
  */
 
-import { groupBy } from "@chronik/common";
 import { describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { THROTTLE_MARKER } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
@@ -79,7 +78,7 @@ export class MoveThrottle {
     const copying = moves.filter((move) => addedReplicas(move).length > 0);
     return withRetries(async () => {
       if (copying.length === 0) return;
-      const byTopic = groupBy(copying, ({ topic }) => topic);
+      const byTopic = Map.groupBy(copying, ({ topic }) => topic);
       const lists = (await this.#readLists([...byTopic.keys()])).filter(isExtensible);
       const additions = lists.map(({ topic, side, entries }) => ({
         topic,
@@ -187,7 +186,7 @@ export class MoveThrottle {
   }
 
   async #changeRates(rates: readonly NodeRate[], value: string | null): Promise<void> {
-    for (const [id, own] of groupBy(rates, ({ nodeId }) => nodeId)) {
+    for (const [id, own] of Map.groupBy(rates, ({ nodeId }) => nodeId)) {
       const changes = own.map(({ side }) => ({ name: rateName(side), value }));
       await within(NODE_TIMEOUT_MS, changeConfigs(this.#cluster, { type: "broker", id }, changes));
     }
@@ -231,7 +230,7 @@ export class MoveThrottle {
   /** Appends and subtracts entries, so that concurrent changes to the same list are kept. */
   async #changeLists(changes: readonly (ReplicaList & { readonly operation: number })[]): Promise<void> {
     const effective = changes.filter(({ entries }) => entries.length > 0);
-    const resources = [...groupBy(effective, ({ topic }) => topic)].map(([resourceName, own]) => ({
+    const resources = [...Map.groupBy(effective, ({ topic }) => topic)].map(([resourceName, own]) => ({
       resourceType: TOPIC,
       resourceName,
       configs: own.map(({ side, entries, operation }) => {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { groupBy, nodeClock } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
 import {
   type DecodedRecord,
@@ -121,7 +121,7 @@ export class PartitionReader {
   }
 
   async #fetch(leader: number, requested: readonly Position[]): Promise<FetchOutcome> {
-    const topics = [...groupBy(requested, ({ topic }) => topic)].map(([topic, own]) => ({
+    const topics = [...Map.groupBy(requested, ({ topic }) => topic)].map(([topic, own]) => ({
       topic,
       partitions: own.map(({ partition, offset }) => {
         return { partition, fetchOffset: offset, partitionMaxBytes: PARTITION_BYTES_MAX };

@@ -1,5 +1,4 @@
 /** Reads and changes the start offsets of share groups, which take the place of committed offsets. */
-import { groupBy } from "@chronik/common";
 import {
   alterShareGroupOffsets,
   type DescribeShareGroupOffsetsResponse,
@@ -87,7 +86,7 @@ export async function alterShareOffsets(
 ): Promise<void> {
   if (offsets.length === 0) return;
   const api = alterShareGroupOffsets;
-  const topics = [...groupBy(offsets, ({ topic }) => topic)].map(([topicName, own]) => ({
+  const topics = [...Map.groupBy(offsets, ({ topic }) => topic)].map(([topicName, own]) => ({
     topicName,
     partitions: own.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
   }));

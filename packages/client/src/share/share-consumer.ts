@@ -1,5 +1,5 @@
 import { setMaxListeners } from "node:events";
-import { groupBy, nodeClock } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import type { ConsumedRecord } from "../records/partition-reader.ts";
@@ -179,7 +179,7 @@ export class ShareConsumer {
     const wanted = [...partitions].filter(
       ([id, { leaderId }]) => leaderId >= 0 && (wantsAll || this.#assigned.has(id)),
     );
-    const byLeader = groupBy(wanted, ([, { leaderId }]) => leaderId);
+    const byLeader = Map.groupBy(wanted, ([, { leaderId }]) => leaderId);
     for (const nodeId of byLeader.keys()) {
       if (!this.#sessions.has(nodeId)) this.#sessions.set(nodeId, new ShareSession(nodeId, this.#host));
     }

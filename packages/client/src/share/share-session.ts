@@ -1,4 +1,4 @@
-import { groupBy, nodeClock } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import {
   type AnyApi,
   acknowledgeTypes,
@@ -344,7 +344,7 @@ export class ShareSession {
 
   /** Renewals are sent separately, so that a group that forbids them still accepts the acknowledgements. */
   async #acknowledge(locks: readonly RecordLock[], isRenewAck: boolean): Promise<void> {
-    const groups = [...groupBy(locks, ({ partition }) => idOf(partition.topicId, partition.partition))];
+    const groups = [...Map.groupBy(locks, ({ partition }) => idOf(partition.topicId, partition.partition))];
     const sent = groups.map(([id, all]) => {
       const alone = all.find(({ isSentAlone }) => isSentAlone);
       const own = alone ? [alone] : [...all].sort((a, b) => a.range.firstOffset - b.range.firstOffset);
@@ -445,7 +445,7 @@ function byTopic<Partition extends SharePartition, Encoded>(
   partitions: readonly Partition[],
   encode: (partition: Partition) => Encoded,
 ): { topicId: string; partitions: Encoded[] }[] {
-  return [...groupBy(partitions, ({ topicId }) => topicId)].map(([topicId, own]) => ({
+  return [...Map.groupBy(partitions, ({ topicId }) => topicId)].map(([topicId, own]) => ({
     topicId,
     partitions: own.map(encode),
   }));

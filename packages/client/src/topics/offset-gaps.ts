@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describeOffsetGaps, type OffsetGap } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
@@ -18,7 +17,7 @@ export async function readOffsetGaps(
   try {
     const response = await withRetries(() => cluster.request("any", describeOffsetGaps, { topics }));
     // A topic that is unknown or denied has no offsets to count either.
-    return groupBy(
+    return Map.groupBy(
       response.topics.flatMap(({ name: topic, gaps }) => gaps.map((gap) => ({ topic, ...gap }))),
       keyOf,
     );

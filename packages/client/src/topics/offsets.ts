@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { errorCodes, listOffsets } from "@chronik/kafka-protocol";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { ISOLATION, type IsolationLevel } from "./isolation.ts";
@@ -91,7 +90,7 @@ export async function requestOffsets(
   partitions: readonly TopicPartition[],
   { timestamp, isolation }: OffsetQuery,
 ): Promise<OffsetResult[]> {
-  const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
+  const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map(({ partition }) => ({ partitionIndex: partition, timestamp })),
   }));

@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { createTopics, errorCodes, metadata } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError, withRetries } from "../cluster.ts";
@@ -126,7 +125,7 @@ export async function findLeaders<Partition extends TopicPartition>(
       own.map(({ partitionIndex, leaderId }) => [keyOf({ topic: name!, partition: partitionIndex }), leaderId]),
     ),
   );
-  return groupBy(partitions, (partition) => {
+  return Map.groupBy(partitions, (partition) => {
     const leader = leaders.get(keyOf(partition)) ?? -1;
     if (leader >= 0) return leader;
     const kafkaCode = errorCodes.UNKNOWN_TOPIC_OR_PARTITION;

@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { deleteRecords, errorCodes } from "@chronik/kafka-protocol";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { findLeaders, type TopicPartition } from "./partitions.ts";
@@ -29,7 +28,7 @@ export function trimPartitions(cluster: Cluster, trims: readonly Trim[]): Promis
 }
 
 async function trimOnLeader(cluster: Cluster, leader: number, trims: readonly Trim[]): Promise<void> {
-  const topics = [...groupBy(trims, ({ topic }) => topic)].map(([name, own]) => {
+  const topics = [...Map.groupBy(trims, ({ topic }) => topic)].map(([name, own]) => {
     return { name, partitions: own.map(({ partition, offset }) => ({ partitionIndex: partition, offset })) };
   });
   const response = await cluster.request(leader, deleteRecords, { topics, timeoutMs: TIMEOUT_MS });

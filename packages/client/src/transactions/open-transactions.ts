@@ -1,5 +1,4 @@
 /** Transactions as the partition leaders see them, including those that no coordinator will end (KIP-664). */
-import { groupBy } from "@chronik/common";
 import { describeProducers, writeTxnMarkers } from "@chronik/kafka-protocol";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
@@ -78,7 +77,7 @@ function readOpen(cluster: Cluster, partitions: readonly TopicPartition[]): Prom
 }
 
 async function openOnLeader(cluster: Cluster, leader: number, led: readonly TopicPartition[]): Promise<Unmatched[]> {
-  const topics = [...groupBy(led, ({ topic }) => topic)].map(([name, own]) => {
+  const topics = [...Map.groupBy(led, ({ topic }) => topic)].map(([name, own]) => {
     return { name, partitionIndexes: own.map(({ partition }) => partition) };
   });
   const response = await cluster.request(leader, describeProducers, { topics });

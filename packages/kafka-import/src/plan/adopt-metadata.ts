@@ -6,7 +6,7 @@ import {
   TOPIC_CONFIGS,
 } from "@chronik/broker/internal";
 import { AdoptedMetadata, type AdoptingNode, type DroppedConfig } from "@chronik/broker/recovery";
-import { counted, groupBy } from "@chronik/common";
+import { counted } from "@chronik/common";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from "../source/coordinator-logs.ts";
 import { ALL_BROKERS, type KafkaMetadata } from "../source/kafka-metadata.ts";
@@ -108,7 +108,7 @@ function adoptTopics(
     dropped.push(...made.dropped.map((config) => ({ ...config, topic: name })));
     set.push(...Array.from(configs, ([config, value]) => ({ topic: name, name: config, value })));
   }
-  for (const [reason, configs] of groupBy(dropped, (config) => config.reason)) {
+  for (const [reason, configs] of Map.groupBy(dropped, (config) => config.reason)) {
     const guardsRecords = configs.some(({ name }) => RECORD_GUARDS.includes(name));
     omit(notes, `${named(configs)}: ${reason}`, guardsRecords ? "Correct the topic's configuration in Kafka" : null);
   }
@@ -121,7 +121,7 @@ function adoptTopics(
 
 /** Notes settings that have no effect or a different effect. */
 function noteDifferences(set: readonly TopicSetting[], notes: Notes): void {
-  for (const [name, configs] of groupBy(set, (config) => config.name)) {
+  for (const [name, configs] of Map.groupBy(set, (config) => config.name)) {
     const definition = isTopicConfigName(name) ? TOPIC_CONFIGS[name] : undefined;
     if (definition !== undefined && "kept" in definition && definition.kept) {
       notes.differing.push(`${name} (${topicsIn(configs)}): ${definition.doc}`);
@@ -166,7 +166,7 @@ function adoptGroupConfigs(kafka: KafkaMetadata, metadata: AdoptedMetadata, note
     }
   }
   if (taken.length > 0) notes.taken.push(counted(taken.length, "group configuration"));
-  for (const [name, configs] of groupBy(taken, (config) => config.name)) {
+  for (const [name, configs] of Map.groupBy(taken, (config) => config.name)) {
     if (!isGroupConfigName(name) || !GROUP_CONFIGS[name].kept) continue;
     notes.differing.push(`${name} (${listed(configs.map(({ groupId }) => groupId))}): ${GROUP_CONFIGS[name].doc}`);
   }

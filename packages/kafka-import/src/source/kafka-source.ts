@@ -1,6 +1,5 @@
 import { randomBytes } from "node:crypto";
 import { realpathSync } from "node:fs";
-import { groupBy } from "@chronik/common";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import { type KafkaLogDir, type KafkaReplica, readKafkaLogDir, replicaName } from "./kafka-log-dir.ts";
 import { type KafkaMetadata, type KafkaPartitionState, type KafkaTopic, readKafkaMetadata } from "./kafka-metadata.ts";
@@ -63,7 +62,7 @@ export function readKafkaSource(directories: readonly KafkaLogDir[], unwanted: r
   const wanted = known.filter(({ name }) => !without.has(name)).sort((one, other) => (one.name < other.name ? -1 : 1));
   const ids = new Map(wanted.map(({ name, topicId }) => [name, topicId]));
   const isOf = ({ topic, topicId }: KafkaReplica) => ids.has(topic) && (topicId ?? ids.get(topic)) === ids.get(topic);
-  const byName = groupBy(replicas.filter(isOf), replicaName);
+  const byName = Map.groupBy(replicas.filter(isOf), replicaName);
   const strays = new Set(replicas.filter((replica) => !isOf(replica)).map(replicaName));
   const topics = wanted.map((topic) => sourceTopic(topic, byName));
   const brokerCount = new Set([
@@ -127,7 +126,7 @@ export function mayLack(found: readonly KafkaReplica[], state: KafkaPartitionSta
 /** Derives topics and their replicas from directory names if there is no metadata log. */
 function topicsOf(replicas: readonly KafkaReplica[]): KafkaTopic[] {
   return Array.from(
-    groupBy(replicas, ({ topic }) => topic),
+    Map.groupBy(replicas, ({ topic }) => topic),
     ([name, own]) => {
       const topicId = own.find((replica) => replica.topicId !== null)?.topicId ?? randomBytes(16).toString("hex");
       const unknown = {
@@ -138,7 +137,7 @@ function topicsOf(replicas: readonly KafkaReplica[]): KafkaTopic[] {
         leaderEpoch: 0,
       };
       const partitions = Array.from(
-        groupBy(own, ({ partition }) => partition),
+        Map.groupBy(own, ({ partition }) => partition),
         ([number, copies]) => {
           const current = copies.filter((copy) => (copy.topicId ?? topicId) === topicId);
           const state = { ...unknown, replicas: [...new Set(current.map(({ owner }) => owner.nodeId))] };

@@ -15,7 +15,6 @@ import {
   readSoon,
   readStoredJobs,
 } from "@chronik/client";
-import { groupBy } from "@chronik/common";
 import { errorCodes, metadata } from "@chronik/kafka-protocol";
 import { QUEUE_HEADERS } from "../headers.ts";
 import { retryHeader } from "../job.ts";
@@ -103,7 +102,7 @@ export class JobLocator {
     });
     await inEach((jobs, partition) => jobs.readBacklog().then(() => match(jobs, partition)));
     await this.#findDelayed(open(), search);
-    const byId = groupBy(open(), ({ id }) => id);
+    const byId = Map.groupBy(open(), ({ id }) => id);
     await inEach((jobs) =>
       jobs.readArrivals(({ id, runId }) => {
         for (const query of byId.get(id) ?? [])
@@ -114,7 +113,7 @@ export class JobLocator {
   }
 
   async #findDelayed(queries: readonly JobQuery[], { places }: Search): Promise<void> {
-    const remaining = groupBy(queries, ({ id }) => id).entries();
+    const remaining = Map.groupBy(queries, ({ id }) => id).entries();
     const lookUp = async () => {
       for (const [id, own] of remaining) {
         for await (const job of readStoredJobs(this.#cluster, this.queue, id, true)) {

@@ -19,7 +19,7 @@ import {
   readRanges,
   type JobOutcome as StoredOutcome,
 } from "@chronik/client";
-import { groupBy, nodeClock } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { QueueError } from "../errors.ts";
 import type { JobLocator } from "./job-locator.ts";
 import { OutcomeWatch } from "./outcome-watch.ts";
@@ -155,7 +155,7 @@ export class JobWaits {
 
   /** Skips an unavailable partition, which the checks report. */
   async #findAcknowledged(queue: QueueName, entries: readonly OutcomeEntry[]): Promise<Set<OutcomeEntry>> {
-    const byPartition = groupBy(entries, ({ jobPartition }) => jobPartition);
+    const byPartition = Map.groupBy(entries, ({ jobPartition }) => jobPartition);
     const keys = Array.from(byPartition.keys(), (partition) => ({ ...queue, partition }));
     const partial = new PartialRead();
     const found = (await partial.findOnline(this.#cluster, keys)).map(async (key) => {

@@ -1,4 +1,4 @@
-import { createPublicKey, type JsonWebKey, KeyObject, type webcrypto } from "node:crypto";
+import { createPublicKey, KeyObject, type webcrypto } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import type { Clock, Logger } from "@chronik/broker";
@@ -118,7 +118,7 @@ export class SigningKeys {
       const set = JSON.parse(text);
       const keys = createLocalJWKSet(set) as KeySet;
       this.#keys = keys;
-      this.#published = new Set((set.keys as JsonWebKey[]).flatMap(encodingsOf));
+      this.#published = new Set((set.keys as webcrypto.JsonWebKey[]).flatMap(encodingsOf));
       this.#fetchedAtMs = clock.monotonicMs();
       this.#failures = 0;
       return keys;
@@ -139,7 +139,7 @@ function encodingOf(key: KeyObject): string {
   return key.export({ type: "spki", format: "der" }).toString("base64");
 }
 
-function encodingsOf(key: JsonWebKey): string[] {
+function encodingsOf(key: webcrypto.JsonWebKey): string[] {
   try {
     return [encodingOf(createPublicKey({ key, format: "jwk" }))];
   } catch {

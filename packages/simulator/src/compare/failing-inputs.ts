@@ -5,7 +5,7 @@
  * A service does not report which input has failed. An error counts for the inputs whose unique values it mentions, and
  * otherwise for one input each time it occurs.
  */
-import { counted, groupBy } from "@chronik/common";
+import { counted } from "@chronik/common";
 import { activitiesOf } from "../service/report/activity.ts";
 import { clipped } from "../service/report/text.ts";
 import type { Run } from "../service/run.ts";
@@ -48,7 +48,7 @@ export function failingInputsOf(run: Run, snapshot: Snapshot, idle: Run | undefi
   const output = loggedFailuresOf(run, input).filter(({ cause }) => !idleCauses.has(cause));
   const isPlainCommon = 2 * output.filter(({ isPlain }) => isPlain).length > input.all.length;
   const logged = output.filter(({ isPlain }) => !isPlain || isPlainCommon);
-  const groups = [...groupBy([...sqlFailuresOf(run), ...logged, ...deadLettersOf(snapshot)], causeOf).values()];
+  const groups = [...Map.groupBy([...sqlFailuresOf(run), ...logged, ...deadLettersOf(snapshot)], causeOf).values()];
   const blocked = blockedGroupsOf(run, input);
   const rejected = snapshot.requests.filter(({ status }) => status === null || status >= 400);
   const mentioned = new Set<object>(rejected);
@@ -138,7 +138,7 @@ function blockedGroupsOf({ journal }: Run, input: InputValues): { readonly lag: 
   const records = input.all.filter((each): each is TopicRecord => "offset" in each);
   const partitionOf = ({ topic, partition }: TopicRecord) => `${topic}-${partition}`;
   const assignments = activities.filter((each) => each.kind === "assignment");
-  return [...groupBy(assignments, ({ group }) => group)].flatMap(([group, own]) => {
+  return [...Map.groupBy(assignments, ({ group }) => group)].flatMap(([group, own]) => {
     const members = new Set(own.map(({ process }) => process));
     const partitions = new Set(own.flatMap((each) => each.partitions));
     const commits = activities.filter((each) => each.kind === "commit").filter((each) => each.group === group);

@@ -1,6 +1,5 @@
 /** Reduces the requests that an HTTP service has received to those that would have had an effect. */
 import { unzipSync } from "node:zlib";
-import { groupBy } from "@chronik/common";
 import { elementsOf } from "./bulk-bodies.ts";
 import { dataOf, fieldsOf, NULL, plainOf } from "./values.ts";
 
@@ -123,7 +122,7 @@ function parametersOf(encoded: Buffer): object {
 
 function byName(fields: readonly (readonly [string, unknown])[]): object {
   return Object.fromEntries(
-    [...groupBy(fields, ([name]) => name)].map(([name, all]) => [
+    [...Map.groupBy(fields, ([name]) => name)].map(([name, all]) => [
       name,
       all.length === 1 ? all[0]![1] : all.map(([, value]) => value),
     ]),

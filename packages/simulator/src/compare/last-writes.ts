@@ -3,7 +3,6 @@
  * newer content shows only in which request came last, because equal ones count once and their order is not compared.
  */
 import { unescape as decodeSegment } from "node:querystring";
-import { groupBy } from "@chronik/common";
 import type { TopicRecord } from "../service/types.ts";
 import { contentOf, IDEMPOTENT_WRITES, type ReceivedRequest } from "./http-effects.ts";
 import type { InputValues } from "./values.ts";
@@ -22,7 +21,7 @@ export async function lastWritesOf<Item>(
 ): Promise<LastWrite<Item>[]> {
   const writes = requests.filter(({ method }) => IDEMPOTENT_WRITES.includes(method));
   const lastWrites: LastWrite<Item>[] = [];
-  for (const [url, own] of groupBy(writes, (each) => each.url.href)) {
+  for (const [url, own] of Map.groupBy(writes, (each) => each.url.href)) {
     const last = own.at(-1)!;
     lastWrites.push({ url, item: itemOf(await contentOf(last)), isOrdered: isOrdered(last.url, input) });
   }

@@ -6,7 +6,6 @@
  * that have the same values in every run, but on different rows. Serials and offsets are excluded even if the runs
  * agree, because a rollback or a repeated record shifts them.
  */
-import { groupBy } from "@chronik/common";
 import { findKeyedObjects, withoutKeys } from "./generated-keys.ts";
 import { followsSequence } from "./sequences.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
@@ -149,7 +148,7 @@ function valuesOf(items: readonly Item[], path: string): Set<string> {
 
 /** Groups the items that are equal under a rule. The keys are readable, and appear in reports. */
 export function groupsOf(items: readonly Item[], { relaxed, keyedObjects = [], unmasked }: Rule): Map<string, Item[]> {
-  const groups = groupBy(items, (item) => {
+  const groups = Map.groupBy(items, (item) => {
     const texts = [...withoutKeys(item, keyedObjects).fields].flatMap(([path, values]) => {
       const mode = relaxed.get(path);
       if (mode === "ignored") return [];

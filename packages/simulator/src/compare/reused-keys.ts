@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { clipped } from "../service/report/text.ts";
 import { digestOf, groupsOf, type Rule } from "./model.ts";
 import type { Item } from "./snapshot.ts";
@@ -8,8 +7,8 @@ const TEXT_MAX = 300;
 /** Describes the first idempotency key that was sent with requests that differ in their compared fields. */
 export function reusedKeyOf(items: readonly Item[], rule: Rule): string | undefined {
   const keyed = items.filter(({ idempotency }) => idempotency !== undefined);
-  for (const [key, own] of groupBy(keyed, ({ idempotency }) => idempotency!.key)) {
-    const [first, ...others] = groupBy(own, ({ idempotency }) => idempotency!.operation).values();
+  for (const [key, own] of Map.groupBy(keyed, ({ idempotency }) => idempotency!.key)) {
+    const [first, ...others] = Map.groupBy(own, ({ idempotency }) => idempotency!.operation).values();
     const other = others.find((each) => digestOf(each, rule) !== digestOf(first!, rule));
     if (other === undefined) continue;
     const textOf = (list: readonly Item[]) => {

@@ -1,5 +1,4 @@
 /** Reads everything that a run has produced: all tables, all records that are not input, the store, and requests. */
-import { groupBy } from "@chronik/common";
 import { DEFAULT_DATABASE } from "../service/postgres/engine.ts";
 import type { Settings } from "../service/settings.ts";
 import type { RunResult, SentRequest, Sql, TopicRecord } from "../service/types.ts";
@@ -171,7 +170,7 @@ function contentOf(
   keyJson?: string,
   valueJson?: string,
 ): object {
-  const headers = [...groupBy(headerList, ({ key }) => key)].map(([name, all]) => {
+  const headers = [...Map.groupBy(headerList, ({ key }) => key)].map(([name, all]) => {
     const values = all.map(({ value }) => dataOf(value));
     // By position, because the order of an array is not compared, and many consumers read only the last value.
     return [name, values.length === 1 ? values[0] : { ...values }];

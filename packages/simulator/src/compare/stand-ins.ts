@@ -1,6 +1,6 @@
 /** Serves fixed responses in place of HTTP services, and keeps the requests of the current run. */
 import { readFileSync } from "node:fs";
-import { groupBy, shellWord, textOfFile } from "@chronik/common";
+import { shellWord, textOfFile } from "@chronik/common";
 import { routeAdvice } from "../sandbox/socket-advice.ts";
 import { RunFailure } from "../service/failure.ts";
 import { HOP_HEADERS, READS } from "../service/http-services.ts";
@@ -35,7 +35,7 @@ export class StandIns {
   constructor(responses: readonly FixedResponse[], compareGet: readonly string[] = []) {
     expect(isList(responses), "responses", 'an array such as [{ url: "https://api.example.com" }]', responses);
     const routes = responses.map(routeOf).sort((one, other) => other.rank - one.rank);
-    for (const [name, same] of groupBy(routes, ({ method = "", name }) => `${method} ${name}`.trim())) {
+    for (const [name, same] of Map.groupBy(routes, ({ method = "", name }) => `${method} ${name}`.trim())) {
       if (same.length > 1) throw new TypeError(`${name} has two responses; remove one`);
     }
     expect(isList(compareGet), "compareGet", "an array of URLs", compareGet);
@@ -49,7 +49,7 @@ export class StandIns {
     });
     this.received = new Map(routes.map(({ name }) => [name, []]));
     this.handlers = Object.fromEntries(
-      [...groupBy(routes, ({ origin }) => origin)].map(([origin, own]) => [
+      [...Map.groupBy(routes, ({ origin }) => origin)].map(([origin, own]) => [
         origin,
         (request: Request) => this.#serve(own, request),
       ]),

@@ -1,5 +1,5 @@
 /** Describes what a comparison that has passed does not show. */
-import { counted, groupBy } from "@chronik/common";
+import { counted } from "@chronik/common";
 import type { Reporter } from "../service/report/reporter.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Comparison } from "./comparison.ts";
@@ -49,6 +49,6 @@ export function seedWarningsOf({ failedStatuses, inconclusive }: Comparison, rep
 }
 
 function countsOf(statuses: readonly (number | null)[]): string {
-  const groups = groupBy(statuses, (status) => (status === null ? "no response" : `status ${status}`));
+  const groups = Map.groupBy(statuses, (status) => (status === null ? "no response" : `status ${status}`));
   return [...groups].map(([status, { length }]) => `${length} with ${status}`).join(", ");
 }

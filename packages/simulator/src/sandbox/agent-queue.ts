@@ -1,7 +1,6 @@
 /** Applies the socket limits of an HTTP agent, on which a service may rely for the order of its requests. */
 import { AsyncResource } from "node:async_hooks";
 import type { Agent } from "node:http";
-import { groupBy } from "@chronik/common";
 import type { VirtualProcess } from "./virtual-process.ts";
 
 interface Entry {
@@ -34,7 +33,7 @@ export function whenAgentIsFree(
 function startNext({ maxSockets, maxTotalSockets }: Agent, queue: ReadonlySet<Entry>): void {
   const active = [...queue].filter(({ start }) => start === null);
   if (active.length >= maxTotalSockets) return;
-  const byOrigin = groupBy(active, ({ origin }) => origin);
+  const byOrigin = Map.groupBy(active, ({ origin }) => origin);
   const next = [...queue].find(({ origin, start }) => start && (byOrigin.get(origin)?.length ?? 0) < maxSockets);
   if (next === undefined) return;
   const start = next.start!;

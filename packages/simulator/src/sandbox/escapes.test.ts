@@ -85,11 +85,8 @@ describe("a call that leads outside fails the run before it takes effect", () =>
     expect(exit).toEqual({ kind: "killed" });
   });
 
-  test("node:sqlite, in the versions of Node.js that have it", async () => {
-    const sqlite = process.getBuiltinModule("node:sqlite") as
-      | { DatabaseSync: new (path: string) => { exec(sql: string): void } }
-      | undefined;
-    if (sqlite === undefined) return expect(process.version).toMatch(/^v2[0-2]\./);
+  test("node:sqlite", async () => {
+    const sqlite = process.getBuiltinModule("node:sqlite");
     const database = new sqlite.DatabaseSync(":memory:");
     expect((await escapeOf(() => new sqlite.DatabaseSync(file))).message).toContain(`DatabaseSync("${file}"). Use the`);
     expect((await escapeOf(() => database.exec("SELECT 1"))).message).toContain('exec("SELECT 1")');

@@ -1,10 +1,9 @@
 /**
  * Intercepts `fs.writeFile` for a module that saved the function before the sandbox was installed.
  *
- * Up to Node.js 24, it calls `fs.open` and `fs.write`, which are replaced. In Node.js 26, it passes its arguments to
- * the constructor of a native job, where they cannot be intercepted. But first it offers the call to the handlers of
- * the virtual file system, which a private variable of `node:fs` holds. If the inspector cannot find that variable,
- * the job is rejected with advice, as most other saved functions are.
+ * It passes its arguments to the constructor of a native job, where they cannot be intercepted. But first it offers the
+ * call to the handlers of the virtual file system, which a private variable of `node:fs` holds. If the inspector cannot
+ * find that variable, the job is rejected with advice, as most other saved functions are.
  */
 import type { Runtime } from "node:inspector";
 import { callers } from "./call-stack.ts";

@@ -32,7 +32,7 @@ async function expectLimit(main: () => unknown, problem: string, cpuMsMax = NO_C
 /** Runs a script, which can call `runProcess`, in a new Node.js process. */
 function runScript(body: string) {
   const script = `import { runProcess } from "${new URL("./testing/run-process.ts", import.meta.url)}";${body}`;
-  const args = ["--import=tsx", "--conditions=source", "--input-type=module", "--eval", script];
+  const args = ["--conditions=source", "--input-type=module", "--eval", script];
   return spawnSync(process.execPath, args, { encoding: "utf8", timeout: 100_000 });
 }
 

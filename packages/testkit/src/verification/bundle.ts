@@ -40,7 +40,7 @@ export async function bundle(program: string, options: BundleOptions = {}): Prom
       bundle: true,
       format: "esm",
       platform: "node",
-      target: "node24",
+      target: "node26",
       conditions: ["source"],
       sourcemap: "inline",
       sourcesContent: false,

@@ -46,20 +46,13 @@ export interface Credentials {
  */
 const KEYED_CIPHER = "TLS_AES_128_GCM_SHA256";
 
-/**
- * Some Node.js versions prefer P-384, which makes a handshake three times as slow as X25519. Later versions prefer a
- * post-quantum group that is no slower.
- */
-const GROUPS: SecureContextOptions =
-  Number.parseFloat(process.versions.openssl ?? "0") >= 3.5 ? {} : { ecdhCurve: "X25519:prime256v1:secp384r1" };
-
 export function keyedCredentials(given: readonly ClusterKey[]): Credentials {
   // Copy, because a caller that wipes its key from memory would leave this node with a key of zeros.
   const keys = given.map(({ id, bytes }) => {
     return { id, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength).slice() as Uint8Array };
   });
   // Trust no CA, or an attacker could present a certificate instead of the key.
-  const context: SecureContextOptions = { ...GROUPS, minVersion: "TLSv1.3", ciphers: KEYED_CIPHER, ca: [] };
+  const context: SecureContextOptions = { minVersion: "TLSv1.3", ciphers: KEYED_CIPHER, ca: [] };
   const accepting: TlsOptions = {
     ...context,
     pskCallback: (_socket, identity) => {
@@ -97,9 +90,9 @@ export function certifiedCredentials(certificates: PeerCertificates): Credential
   };
   const current = memoizeByIdentity(context, (latest) => {
     checkContext(latest);
-    const secureContext = createSecureContext({ ...GROUPS, ...latest });
+    const secureContext = createSecureContext(latest);
     // Complete the handshake even with a bad certificate, so that the client can be told the reason.
-    const accepting: TlsOptions = { ...GROUPS, ...latest, requestCert: true, rejectUnauthorized: false };
+    const accepting: TlsOptions = { ...latest, requestCert: true, rejectUnauthorized: false };
     return { dialling: [{ secureContext, checkServerIdentity: identify }], accepting };
   });
   return {

@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { errorCodes, produce } from "@chronik/kafka-protocol";
 import { WALL_START_MS } from "@chronik/simulator/internal";
 import type { Acks } from "../history/operation.ts";
@@ -54,7 +53,7 @@ export class BatchSender {
       const node = cluster.reachableLeader(topic, partition)?.nodeId;
       if (node !== undefined && (this.#nodeInFlight.get(node) ?? 0) < inFlightMax) ready.push({ node, batch });
     }
-    for (const [node, ofNode] of groupBy(ready, (each) => each.node)) {
+    for (const [node, ofNode] of Map.groupBy(ready, (each) => each.node)) {
       const batches = ofNode.map(({ batch }) => batch);
       this.#send(node, batches);
     }

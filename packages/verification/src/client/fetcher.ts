@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { errorCodes, fetch, offsetForLeaderEpoch, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import type { PolledRecord, SeekReason } from "../history/operation.ts";
 import type { ClusterClient } from "./cluster-client.ts";
@@ -127,7 +126,7 @@ export class Fetcher {
       else if (this.#needsCheck(position, leader)) this.#check(position, leader);
       else if (!this.#fetchingNodes.has(leader.nodeId)) ready.push({ node: leader.nodeId, position });
     }
-    for (const [node, partitions] of groupBy(ready, (each) => each.node)) this.#fetch(node, partitions);
+    for (const [node, partitions] of Map.groupBy(ready, (each) => each.node)) this.#fetch(node, partitions);
     if (waiting) this.#pumpIn(this.#cluster.retryBackoffMs);
   }
 

@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { Marks } from "../marks/marks.ts";
 import type { QueueStats, ShareStats, ViolationReport } from "../scenario/outcome.ts";
 import type { SeedResult } from "./seeds.ts";
@@ -124,7 +123,7 @@ export class Summary {
         `(${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +
         `${(this.#simulatedMs / this.#cpuMs).toFixed(0)} per CPU second`,
     );
-    for (const [name, failed] of groupBy(this.#violations, ({ violation }) => violation.name)) {
+    for (const [name, failed] of Map.groupBy(this.#violations, ({ violation }) => violation.name)) {
       lines.push(`violated by seeds ${failed.map(({ seed }) => seed).join(", ")}: ${name}`);
     }
     if (this.#seeds >= SEEDS_FOR_MARKS && unreached.length > 0) lines.push("failed: known marks were not reached");

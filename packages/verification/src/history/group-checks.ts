@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import type { Anomaly, Evidence, Expiry, Loss } from "./evidence.ts";
 import { expiresBetween, groupExpiries, mayExpireBetween, offsetExpiries } from "./expiry-checks.ts";
 import type { AssignedOperation, CommitOperation, CommittedOperation } from "./operation.ts";
@@ -64,7 +63,7 @@ function takesOver({ member, partitions }: AssignedOperation, commit: CommitOper
  */
 export function committedOffsets(evidence: Evidence): Anomaly[] {
   const { history } = evidence;
-  const commits = groupBy(history.of("commit"), nameOf);
+  const commits = Map.groupBy(history.of("commit"), nameOf);
   const consumerProtocolGroups = new Set(
     history.of("assigned").flatMap(({ group, protocol }) => (protocol ? [group] : [])),
   );

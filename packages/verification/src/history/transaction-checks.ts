@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import type { Anomaly, Evidence, Expiry } from "./evidence.ts";
 import { expiresBetween, mayExpireBetween, offsetExpiries } from "./expiry-checks.ts";
 import type { CommittedOperation, PollOperation, SendOperation, TransactionOperation } from "./operation.ts";
@@ -125,7 +124,7 @@ function outcomes(evidence: Evidence): TransactionOutcome[] {
   if (committedLogs === undefined || all.length === 0) return [];
   const partitions = partitionFacts(evidence);
   const allSends = partitions.flatMap((facts) => facts.sends.map((send) => ({ facts, send })));
-  const partOf = groupBy(allSends, ({ send }) => send.transaction);
+  const partOf = Map.groupBy(allSends, ({ send }) => send.transaction);
   const polled = new Map<string, PollOperation>();
   for (const poll of partitions.flatMap(({ polls }) => polls)) {
     if (poll.readCommitted === true) for (const { value } of poll.records) polled.set(value, poll);

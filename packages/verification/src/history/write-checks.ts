@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import type { Anomaly, Evidence } from "./evidence.ts";
 import type { SendOperation } from "./operation.ts";
 import { awaitsCommit } from "./operation.ts";
@@ -31,7 +30,7 @@ export function lostWrites(facts: PartitionFacts, evidence: Evidence): Anomaly[]
  * if the leader that wrote the later copy could not know the earlier one; see {@link Evidence.forgottenBelow}.
  */
 export function duplicates(facts: PartitionFacts, evidence: Evidence): Anomaly[] {
-  const observed = groupBy(observations(facts, evidence), ({ value }) => value);
+  const observed = Map.groupBy(observations(facts, evidence), ({ value }) => value);
   return facts.sends.flatMap((send) => {
     const found = new Set(observed.get(send.value)?.map(({ offset }) => offset));
     if (found.size < 2) return [];

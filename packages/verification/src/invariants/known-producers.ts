@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import { decodeProducerSnapshot, ProtocolError } from "@chronik/kafka-protocol";
 import { producerSnapshotSize } from "@chronik/kafka-protocol/internal";
 import type { PartitionLog } from "@chronik/wal";
@@ -36,8 +35,8 @@ export function expectedProducers(
   expiries: readonly ProducerExpiry[],
 ): string {
   if (expiries.length === 0) return producersOf(shadow, startOffset, endOffset);
-  const known = groupBy(entriesIn(snapshot), ({ producerId }) => producerId);
-  const expected = [...groupBy(shadow.batches, ({ producerId }) => producerId)].flatMap(([producerId, batches]) => {
+  const known = Map.groupBy(entriesIn(snapshot), ({ producerId }) => producerId);
+  const expected = [...Map.groupBy(shadow.batches, ({ producerId }) => producerId)].flatMap(([producerId, batches]) => {
     const text = textOfAll(known.get(producerId) ?? [], startOffset);
     const allowed = expiries
       .filter((expiry) => expiry.producerId === producerId && expiry.endOffset <= endOffset)

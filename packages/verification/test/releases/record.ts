@@ -1,7 +1,7 @@
 /**
  * Records the formats that this version writes. Run it once per release:
  *
- * `node --conditions=source --import tsx packages/verification/test/releases/record.ts 0.1.0`
+ * `node --conditions=source packages/verification/test/releases/record.ts 0.1.0`
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -42,10 +42,7 @@ const LONG = { tags: "long" };
 describe("compactionThread", () => {
   it("collects the keys of a batch in shared memory and compacts by them", LONG, async () => {
     // Run the worker from source, without a build.
-    const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
-      register();
-      return import(${JSON.stringify(new URL("./compaction-worker.ts", import.meta.url).href)});
-    })`;
+    const load = `import(${JSON.stringify(new URL("./compaction-worker.ts", import.meta.url).href)})`;
     const thread = compactionThread({ logger, start: started(load) });
     expect(await run(thread, { batch, keys, rules: null })).toEqual({ keyCount: 3, readable: true, cleaned: "same" });
     const times = { nowMs: 5, stampMs: 5, deleteRetentionMs: 5, tombstonesMayGo: true };

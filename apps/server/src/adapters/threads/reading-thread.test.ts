@@ -13,10 +13,7 @@ const BATCH = encodeBatch({ records: [{ timestamp: 1, key: null, value: new Uint
 const CORRUPT = BATCH.with(5000, 4);
 const CONTENTS = Buffer.concat([BATCH, BATCH, CORRUPT, BATCH]);
 /** Runs the worker from source, without a build. */
-const FROM_SOURCE = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
-  register();
-  return import(${JSON.stringify(new URL("./reading-worker.ts", import.meta.url).href)});
-})`;
+const FROM_SOURCE = `import(${JSON.stringify(new URL("./reading-worker.ts", import.meta.url).href)})`;
 
 /** Returns a reader whose thread has sent its first message or has failed. */
 async function started(code: string) {

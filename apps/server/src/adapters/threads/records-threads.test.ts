@@ -43,10 +43,7 @@ describe("recordsThreads", () => {
   it("reads the batches of one turn in one message to a thread", async () => {
     const start = () => {
       // Run the worker from source, without a build.
-      const load = `import(${JSON.stringify(import.meta.resolve("tsx/esm/api"))}).then(({ register }) => {
-        register();
-        return import(${JSON.stringify(new URL("./records-worker.ts", import.meta.url).href)});
-      })`;
+      const load = `import(${JSON.stringify(new URL("./records-worker.ts", import.meta.url).href)})`;
       const thread = new Worker(load, { eval: true, execArgv: ["--conditions=source"] });
       threads.push(thread);
       return thread;

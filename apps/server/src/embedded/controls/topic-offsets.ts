@@ -1,5 +1,4 @@
 import { EARLIEST, ISOLATION, type IsolationLevel, LATEST } from "@chronik/client";
-import { groupBy } from "@chronik/common";
 import { listOffsets } from "@chronik/kafka-protocol";
 import type { LocalNodes } from "./local-nodes.ts";
 import { expectNoError } from "./retry.ts";
@@ -28,7 +27,7 @@ async function lookUp(
   { timestamp, isolation }: { readonly timestamp: number; readonly isolation: IsolationLevel },
 ): Promise<ReadonlyMap<PartitionLocation, number>> {
   const offsets = new Map<PartitionLocation, number>();
-  for (const [leader, led] of groupBy(locations, (location) => location.leader)) {
+  for (const [leader, led] of Map.groupBy(locations, (location) => location.leader)) {
     const partitions = led.map(({ partition }) => ({ partitionIndex: partition, timestamp }));
     const response = await nodes.request(leader, listOffsets, {
       replicaId: -1,

@@ -17,7 +17,6 @@ import {
   readLags,
   readOffsetGaps,
 } from "@chronik/client";
-import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { DEAD_LETTER_TOPIC } from "@chronik/kafka-protocol/internal";
 import type { GroupDeliveries, GroupDetails, GroupList } from "../../api.ts";
@@ -63,7 +62,7 @@ export async function readGroup({ cluster, query }: ApiRequest, [groupId]: reado
       clientId: client,
       host,
       protocol,
-      assignment: [...groupBy(partitions, ({ topic }) => topic)]
+      assignment: [...Map.groupBy(partitions, ({ topic }) => topic)]
         .filter(([topic]) => !hidden.has(topic))
         .map(([topic, own]) => {
           return { topic, partitions: own.map(({ partition }) => partition).sort((a, b) => a - b) };

@@ -6,7 +6,6 @@ import {
   requestOffsets,
   type TopicPartition,
 } from "@chronik/client";
-import { groupBy } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 
 /** For {@link lookUpOffsets}: selects the record with the largest timestamp. */
@@ -32,7 +31,7 @@ export async function lookUpOffsets(
   partitions: readonly LedPartition[],
   { timestamp }: Pick<OffsetQuery, "timestamp">,
 ): Promise<ReadonlyMap<string, FoundOffset>> {
-  const led = groupBy(
+  const led = Map.groupBy(
     partitions.filter(({ leaderId }) => leaderId >= 0),
     ({ leaderId }) => leaderId,
   );

@@ -83,7 +83,7 @@ export class ConsoleThread {
       else if (message.kind === "deliveryCounts") void this.#relayDeliveryCounts(thread, message);
       else this.#onMessage(message);
     });
-    thread.on("error", (error) => this.#onThreadError(thread, error));
+    thread.on("error", (error: Error) => this.#onThreadError(thread, error));
     return thread;
   }
 

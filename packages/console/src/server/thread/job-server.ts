@@ -31,7 +31,7 @@ const JSON_HEADERS = { "content-type": "application/json; charset=utf-8" };
  * @param pageMs Time limit for reading one page of records.
  */
 export function serveJobs(port: Pick<MessagePort, "on" | "postMessage">, pageMs = PAGE_MS): void {
-  const server = new JobServer((message, transfer) => port.postMessage(message, transfer), pageMs);
+  const server = new JobServer((message, transfer = []) => port.postMessage(message, transfer), pageMs);
   port.on("message", (message: ToThread) => server.onMessage(message));
 }
 

@@ -116,7 +116,9 @@ function serve(server: PostgresServer, socket: Socket, fail: (error: unknown) =>
   };
   const end = (): void => submit(() => [{ kind: "end" }]);
   socket.on("error", end).on("close", end);
-  socket.on("data", (bytes) => (connection.phase === "closed" ? socket.destroy() : submit(() => reader.push(bytes))));
+  socket.on("data", (bytes: Buffer) =>
+    connection.phase === "closed" ? socket.destroy() : submit(() => reader.push(bytes)),
+  );
   return () => {
     isOver = true;
     end();

@@ -60,7 +60,7 @@ test("reads a string of 10 MB after V8 has stopped optimizing regular expression
     const { kindOf, settingNamesIn } = await import(process.argv[1]);
     const sql = "SELECT '" + "x".repeat(1e7) + "'";
     console.log(kindOf(sql, new Set(["write"])), settingNamesIn(sql).length);`;
-  const flags = ["--no-regexp-optimization", "--import", "tsx", "--input-type=module"];
+  const flags = ["--no-regexp-optimization", "--input-type=module"];
   const args = [...flags, "-e", program, new URL("./sql-text.ts", import.meta.url).href];
   expect(execFileSync(process.execPath, args, { encoding: "utf8" })).toBe("read 0\n");
 });

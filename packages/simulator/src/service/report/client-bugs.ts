@@ -1,5 +1,4 @@
 /** Recognizes records that a known bug of the Kafka client lost, so that the report does not blame the service. */
-import { groupBy } from "@chronik/common";
 import type { Run } from "../run.ts";
 import type { Activity } from "./activity.ts";
 import { type Finding, isWrite, type Produce } from "./calls.ts";
@@ -15,7 +14,9 @@ export function clientBugs(run: Run, all: readonly Activity[]): (Finding & { rea
   const sends = all
     .filter((each) => each.kind === "produce")
     .filter(({ version }) => version === KAFKAJS_PRODUCE_VERSION);
-  const attempts = groupBy(sends, ({ process, partition, records }) => JSON.stringify([process, partition, records]));
+  const attempts = Map.groupBy(sends, ({ process, partition, records }) =>
+    JSON.stringify([process, partition, records]),
+  );
   return [...attempts.values()].flatMap((own) => {
     const finding =
       (isInLog(own[0]!, run) ? undefined : omittedFromRetry(own, sends, all)) ??

@@ -1,5 +1,4 @@
 /** Finds the activities whose data contains the id of an input. */
-import { groupBy } from "@chronik/common";
 import type { Activity } from "./activity.ts";
 
 /** Whether a statement, an HTTP request, a write to the store or a sent record contains the id. */
@@ -49,7 +48,7 @@ export function mayMention(activity: Activity, id: string): boolean {
  */
 export function belongsToOthers(own: readonly object[], all: readonly object[]): (activity: Activity) => boolean {
   const ownWords = new Set(own.flatMap(wordsOf));
-  const holders = groupBy(
+  const holders = Map.groupBy(
     all.flatMap((input) => [...new Set(wordsOf(input))]),
     (word) => word,
   );

@@ -1,5 +1,5 @@
 /** Follows the inputs that a failed check is about through a run. */
-import { counted, groupBy } from "@chronik/common";
+import { counted } from "@chronik/common";
 import { type Evidence, isEntry, isRecord, locationOf } from "../checks.ts";
 import type { Run } from "../run.ts";
 import type { TopicRecord } from "../types.ts";
@@ -106,7 +106,7 @@ export function isMissingFromLog(activity: Activity, run: Run): boolean {
 /** Whether the check found any record of a send. */
 export function isInLog(send: Produce, { contents }: Run): boolean {
   const log = contents?.topics.get(topicOf(send)) ?? [];
-  if (!logsByContent.has(log)) logsByContent.set(log, groupBy(log, contentOf));
+  if (!logsByContent.has(log)) logsByContent.set(log, Map.groupBy(log, contentOf));
   const byContent = logsByContent.get(log)!;
   return [...new Set(send.records.map(contentOf))].some((content) =>
     byContent.get(content)?.some((record) => writes(send, record)),

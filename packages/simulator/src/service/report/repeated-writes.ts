@@ -1,5 +1,4 @@
 /** Finds writes that took effect twice with the same values. Whether they are idempotent is unknown. */
-import { groupBy } from "@chronik/common";
 import { transactionCommandOf } from "../postgres/sql-text.ts";
 import type { Activity } from "./activity.ts";
 import { offsetsText } from "./activity-text.ts";
@@ -43,7 +42,7 @@ export function retriedWrites(call: Call, all: readonly Activity[]): Finding {
 export function redeliveredWrites(all: readonly Activity[]): Finding[] {
   const fetches = all.filter((each) => each.kind === "fetch");
   // Different services may read the same partition.
-  const groups = groupBy(fetches, ({ process, partition }) => `${serviceOf(process)} ${partition}`);
+  const groups = Map.groupBy(fetches, ({ process, partition }) => `${serviceOf(process)} ${partition}`);
   const redeliveries = [...groups.values()]
     .flatMap((own) => own.slice(1).map((again, index) => [own[index]!, again] as const))
     .filter(([first, again]) => again.first <= first.last);
@@ -70,7 +69,7 @@ function repeatedAfter(first: Fetch, again: Fetch, all: readonly Activity[]): Fi
 /** Returns one repetition per statement or URL. */
 function repetitionsOf(earlier: readonly Call[], later: readonly Activity[], all: readonly Activity[]): Repetition[] {
   const tookEffect = (call: Call): boolean => mayChange(call) && (call.kind === "http" || isStored(call, all));
-  const candidates = groupBy(later.filter(isCall).filter(tookEffect), identityOf);
+  const candidates = Map.groupBy(later.filter(isCall).filter(tookEffect), identityOf);
   const found = new Map<string, Repetition>();
   for (const first of earlier.filter(tookEffect)) {
     if (found.has(endpointOf(first))) continue;

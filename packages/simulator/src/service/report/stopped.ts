@@ -1,5 +1,4 @@
 /** Finds the processes and consumers that have stopped working, and the output that explains why. */
-import { groupBy } from "@chronik/common";
 import * as kafka from "@chronik/kafka-protocol";
 import type { Exit } from "../../sandbox/virtual-process.ts";
 import type { JournalEntry } from "../journal.ts";
@@ -24,7 +23,7 @@ const OUTPUT_LINES = 3;
 const ERROR_LINE = /error|crash|fatal|exception|failed/i;
 
 export function stopsOf(run: Run, all: readonly Activity[], story: readonly Activity[]): Stop[] {
-  return [...groupBy(all, actorOf)].flatMap(([process, own]) => {
+  return [...Map.groupBy(all, actorOf)].flatMap(([process, own]) => {
     const exit = exited(process, own, story, run);
     return (exit === undefined ? stoppedConsumers(process, own, run) : [exit]).map((stop) => ({ process, ...stop }));
   });

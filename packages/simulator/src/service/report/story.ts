@@ -1,5 +1,4 @@
 /** Selects the few activities that explain a failure. */
-import { groupBy } from "@chronik/common";
 import { CheckError } from "../checks.ts";
 import { lockWaitText } from "../postgres/wait.ts";
 import { REQUEST_SENDER } from "../requests.ts";
@@ -79,7 +78,7 @@ export function storyOf(run: Run, all: readonly Activity[]): Story {
 
 /** Formats the activities as a table, in which an activity that repeats appears only once. */
 export function storyLines({ activities }: Story, run: Run): string[] {
-  const repeats = groupBy(activities, repeatKeyOf);
+  const repeats = Map.groupBy(activities, repeatKeyOf);
   const width = Math.max(...new Set(activities.map((each) => actorOf(each).length)));
   const lines = activities.flatMap((each) => {
     const same = repeats.get(repeatKeyOf(each))!;

@@ -1,6 +1,5 @@
 /** Compares what a read_committed consumer finds in a restored cluster with the history of the original. */
 
-import { groupBy } from "@chronik/common";
 import type { FinalLog, History, LossEvidence } from "../../history/index.ts";
 import { awaitsCommit } from "../../history/index.ts";
 import type { SendOperation } from "../../history/operation.ts";
@@ -38,7 +37,7 @@ export function checkPoint(point: RestoredPoint): void {
   const isMissing = (send: SendOperation) => !restored.has(send.value) && !mayBeMissing(point, send);
   const isBeforeCut = ({ type, completedAtMs }: Pick<SendOperation, "type" | "completedAtMs">) =>
     type === "ok" && completedAtMs < cut.fromMs;
-  const parts = groupBy(sends, ({ transaction }) => transaction);
+  const parts = Map.groupBy(sends, ({ transaction }) => transaction);
   const lost = parts.get(undefined)?.find((send) => awaitsCommit(send) && isBeforeCut(send) && isMissing(send));
   demand(lost === undefined, "a restore point lacks an acknowledged record", () => JSON.stringify({ lost, cut }));
   for (const transaction of history.of("transaction")) {

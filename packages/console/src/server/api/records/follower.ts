@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, type Cluster, isRetriableError, keyOf, LATEST } from "@chronik/client";
-import { groupBy, nodeClock } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import type { RecordView } from "../../../api.ts";
 import { RequestError } from "../api-request.ts";
@@ -96,7 +96,7 @@ export class Follower {
 
   async #read(): Promise<FollowUpdate> {
     const { cluster, topic } = this.#options;
-    const led = groupBy(this.#positions, ({ partition }) => this.#leaders.get(partition) ?? -1);
+    const led = Map.groupBy(this.#positions, ({ partition }) => this.#leaders.get(partition) ?? -1);
     const waitMs = led.size > 1 ? SHARED_WAIT_MS : WAIT_MS;
     const options = { topic: topic.name!, waitMs, mayReadUnstable: (found: FetchedPartition) => this.#isStuck(found) };
     const results = await Promise.allSettled(

@@ -1,6 +1,5 @@
 /** Detects that a log no longer has the records of earlier pages, as after an unclean election (KIP-320). */
 import type { Cluster } from "@chronik/client";
-import { groupBy } from "@chronik/common";
 import { errorCodes, offsetForLeaderEpoch } from "@chronik/kafka-protocol";
 import { RequestError } from "../api-request.ts";
 import type { LedPartition } from "../offsets.ts";
@@ -23,7 +22,7 @@ export async function checkHistory(
   history: History,
 ): Promise<void> {
   const known = partitions.filter(({ partition }) => history.has(partition));
-  const led = groupBy(known, ({ leaderId }) => leaderId);
+  const led = Map.groupBy(known, ({ leaderId }) => leaderId);
   await Promise.all(
     Array.from(led, async ([leader, own]) => {
       const { topic } = own[0]!;

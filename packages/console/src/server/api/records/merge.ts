@@ -1,4 +1,3 @@
-import { groupBy } from "@chronik/common";
 import type { RecordView } from "../../../api.ts";
 
 /** The records of each partition, by offset. */
@@ -53,5 +52,5 @@ export function pickComplete(
 }
 
 export function byPartition(records: readonly RecordView[]): Map<number, RecordView[]> {
-  return groupBy(records, ({ partition }) => partition);
+  return Map.groupBy(records, ({ partition }) => partition);
 }

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClientError, type Cluster, EARLIEST, keyOf } from "@chronik/client";
-import { groupBy, nodeClock } from "@chronik/common";
+import { nodeClock } from "@chronik/common";
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
 import { describeTopic, leadersOf } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
@@ -65,7 +65,7 @@ export class Scan {
     while (this.#open.size > 0 && !this.#isLate) {
       const leaders = leadersOf(await describeTopic(cluster, topic));
       for (let areLeadersValid = true; areLeadersValid && this.#open.size > 0 && !this.#isLate;) {
-        const led = groupBy(this.#open, ({ partition }) => leaders.get(partition) ?? -1);
+        const led = Map.groupBy(this.#open, ({ partition }) => leaders.get(partition) ?? -1);
         const results = await Promise.all([...led].map(([leader, ranges]) => this.#readFrom(leader, ranges)));
         areLeadersValid = results.every((isLeaderValid) => isLeaderValid);
       }
