@@ -129,7 +129,7 @@ function unlisted(name, root, listed) {
 function layered(name, root, { entries, layers, base }) {
   const all = [...directories(layers), ...files(base)];
   return [
-    onlyImports(`${name}-entry-points`, root, files(entries), [...all, ...files(["deprecated"])]),
+    onlyImports(`${name}-entry-points`, root, files(entries), all),
     ...ordered(name, root, { layers, base }),
     onlyImports(`${name}-base`, root, files(base), files(base)),
     unlisted(name, root, [...files(entries), ...all]),
@@ -138,7 +138,7 @@ function layered(name, root, { entries, layers, base }) {
 
 export const layerRules = [
   ...layered("broker", broker, {
-    entries: ["index", "internal", "deprecated"],
+    entries: ["index", "internal"],
     layers: brokerLayers,
     base: [
       "ports",
@@ -149,7 +149,7 @@ export const layerRules = [
       "finding-kinds",
       "format-duration",
       "map-concurrently",
-      "deprecated-options",
+      "data-dir-option",
     ],
   }),
   {
@@ -179,7 +179,7 @@ export const layerRules = [
   ...layered("server", "apps/server/src", {
     entries: ["index", "chronik"],
     layers: serverLayers,
-    base: ["version", "deprecated"],
+    base: ["version"],
   }),
 ];
 

@@ -126,7 +126,3 @@ export {
 // Reading a data directory with `@chronik/wal`
 
 export { kafkaBatchFraming } from "./partitions/replica/log/batch-framing.ts";
-
-// Deprecated names
-
-export * from "./deprecated.ts";

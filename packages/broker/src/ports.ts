@@ -59,8 +59,6 @@ export interface PeerNetwork {
    * Optional for networks that cannot carry it.
    */
   setClusterInstanceId?(clusterInstanceId: number): void;
-  /** @deprecated Implement `setClusterInstanceId`. */
-  setBirth?(clusterInstanceId: number): void;
   /**
    * Sets the number of times this node has opened its data directory, to send in every handshake. Called before
    * anything is sent.
@@ -139,8 +137,6 @@ export interface ClientConnection {
   readonly zeroCopy?: boolean;
   /** Requires clients of this listener to authenticate first. Default: no authentication. */
   readonly sasl?: SaslProvider;
-  /** @deprecated Use `sasl`. */
-  readonly signIn?: SaslProvider;
   /** Called once, when the client first completes SASL authentication. */
   authenticated?(): void;
   /** Number of written bytes that the client has read. Default: unknown, and stalled clients are not closed. */
@@ -446,8 +442,6 @@ export interface RequestContext extends RequestOrigin {
   readonly connection?: ConnectionLifetime;
   /** The memory budget for records in the response. Default: unlimited. */
   readonly responseMemory?: ResponseMemoryBudget;
-  /** @deprecated Use `responseMemory`. */
-  readonly room?: ResponseMemoryBudget;
   /**
    * Lets the request's memory be reused. Only a handler that keeps no view of it may call this. Absent if the memory is
    * not from `BrokerPorts.buffers`.
@@ -559,11 +553,6 @@ export interface SkippingTime {
   recordsNowMs(nowMs: number, ageMs: number): number;
 }
 
-/** @deprecated Use `SkippingTime`, in which `looks` is `expirationTimers`. */
-export interface ClientTime extends Omit<SkippingTime, "expirationTimers"> {
-  readonly looks: Timers;
-}
-
 /** All of a node's external dependencies. */
 export interface BrokerPorts {
   readonly clock: Clock;
@@ -614,5 +603,5 @@ export interface BrokerPorts {
   /** Default: dynamic listener settings have no effect. */
   readonly listenerSettings?: ListenerSettings;
   /** Default: {@link clock} and {@link timers}. */
-  readonly clientTime?: SkippingTime | ClientTime;
+  readonly clientTime?: SkippingTime;
 }

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import type { Address } from "./address.ts";
 import type { Command } from "./chronik-command.ts";
 import { ClusterUnderTest, type NodeAction } from "./cluster-under-test.ts";
-import { type WithFolder, withDirectory } from "./deprecated.ts";
 import { findFreePorts } from "./free-ports.ts";
 import { NodeProcess } from "./node-process.ts";
 import { type ProcessUsage, readProcessUsage } from "./process-usage.ts";
@@ -11,7 +10,8 @@ import type { ClientSecurity } from "./security/client-security.ts";
 import type { ClusterSecurity } from "./security/cluster-security.ts";
 import { within } from "./wait-for.ts";
 
-export interface CurrentClusterOptions {
+/** Options of {@link Cluster.prepare}. */
+export interface ClusterOptions {
   readonly chronik: Command;
   /** Directory for the nodes' data and logs. */
   readonly directory: string;
@@ -25,13 +25,8 @@ export interface CurrentClusterOptions {
   readonly secure?: boolean | undefined;
   /** Called for each lifecycle action. */
   readonly onNodeAction?: ((nodeId: number, action: NodeAction) => void) | undefined;
-  /** @deprecated Use `onNodeAction`. */
-  readonly onFate?: ((nodeId: number, action: NodeAction) => void) | undefined;
   readonly signal: AbortSignal;
 }
-
-/** Options of {@link Cluster.prepare}. */
-export type ClusterOptions = CurrentClusterOptions | WithFolder<CurrentClusterOptions>;
 
 interface Ports {
   readonly kafka: number;
@@ -49,28 +44,27 @@ const WAIT_MS_MAX = 60_000;
 
 /** A cluster of three or more node processes that can be killed, suspended and restarted individually. */
 export class Cluster extends ClusterUnderTest {
-  readonly #options: CurrentClusterOptions;
+  readonly #options: ClusterOptions;
   readonly #ports: ReadonlyMap<number, Ports>;
   readonly #processes = new Map<number, NodeProcess>();
   readonly #clusterId = `chaos-${process.pid}`;
   readonly #security: ClusterSecurity | undefined;
-  readonly #onNodeAction: CurrentClusterOptions["onNodeAction"];
+  readonly #onNodeAction: ClusterOptions["onNodeAction"];
   #chronik: Command;
-  #settings: CurrentClusterOptions["overrides"];
+  #settings: ClusterOptions["overrides"];
 
-  private constructor(options: CurrentClusterOptions, ports: ReadonlyMap<number, Ports>, security?: ClusterSecurity) {
+  private constructor(options: ClusterOptions, ports: ReadonlyMap<number, Ports>, security?: ClusterSecurity) {
     const bootstrapServers = [...ports.values()].map(({ kafka }) => `${HOST}:${kafka}`);
     super({ access: { bootstrapServers, security: security?.client }, waitMsMax: WAIT_MS_MAX, signal: options.signal });
     this.#options = options;
-    this.#onNodeAction = options.onNodeAction ?? options.onFate;
+    this.#onNodeAction = options.onNodeAction;
     this.#security = security;
     this.#chronik = options.chronik;
     this.#ports = ports;
   }
 
   /** Allocates ports without starting any node. */
-  static async prepare(given: ClusterOptions): Promise<Cluster> {
-    const options = withDirectory<CurrentClusterOptions>(given);
+  static async prepare(options: ClusterOptions): Promise<Cluster> {
     mkdirSync(options.directory, { recursive: true });
     const count = options.nodeCount ?? NODE_IDS.length;
     const base = options.basePort ?? (await findFreePorts(PORTS_PER_NODE * count));

@@ -1,6 +1,5 @@
 export { type Command, findChronik } from "./chronik-command.ts";
 export { Cluster, type ClusterOptions } from "./cluster.ts";
-export { /** @deprecated Not part of the public API. */ findFreePorts } from "./free-ports.ts";
 export type { ProblemLocation } from "./locations.ts";
 export {
   type ClusterMetadata,
@@ -18,4 +17,3 @@ export { elections } from "./scenario/elections.ts";
 export { failover } from "./scenario/failover.ts";
 export type { RunContext, Scenario } from "./scenario/scenario.ts";
 export { type AckedRecord, type ConsumedRecord, formatVerdict, judge, type Verdict } from "./verdict.ts";
-export { /** @deprecated Not part of the public API. */ waitFor } from "./wait-for.ts";

@@ -38,7 +38,6 @@ export {
 } from "./api-versions.ts";
 export { apis } from "./apis.ts";
 export { consumerProtocolAssignment, consumerProtocolSubscription } from "./consumer-protocol.ts";
-export * from "./deprecated.ts";
 export { ProtocolError, type ProtocolErrorCode } from "./error.ts";
 export { type ErrorCode, type ErrorInfo, type ErrorName, errorCodes, errorInfo } from "./errors.ts";
 export {

@@ -178,11 +178,6 @@ export class MessageLoop {
     return isSet;
   }
 
-  /** @deprecated Use {@link setInitialVoters}. */
-  setFounders(voters: readonly NodeId[]): boolean {
-    return this.setInitialVoters(voters);
-  }
-
   /** As {@link RawNode.campaign}. */
   campaign(): void {
     if (this.#state === "running") this.#guard(() => this.#node.campaign());

@@ -192,11 +192,6 @@ export class RawNode {
     return isSet;
   }
 
-  /** @deprecated Use {@link setInitialVoters}. */
-  setFounders(voters: readonly NodeId[]): boolean {
-    return this.setInitialVoters(voters);
-  }
-
   /** Restricts this node's votes while it may have lost state; null lifts the restriction. A leader is not deposed. */
   setCaution(caution: Caution | null): void {
     requireCaution(caution);

@@ -13,7 +13,6 @@
  *   properties are ignored, so `handlers` may be an object of your application.
  */
 
-export * from "./deprecated.ts";
 export { TransportError, type TransportErrorCode } from "./errors.ts";
 export type { Channel } from "./handshake.ts";
 export { observePeerNetwork } from "./metrics.ts";

@@ -207,7 +207,6 @@ const HANDLERS: readonly (keyof PeerNetworkHandlers)[] = [
   "onConnection",
   "onRefused",
   "onPeerRequest",
-  "onQuestion",
 ];
 
 function checkHandlers(handlers: Partial<PeerNetworkHandlers>): void {

@@ -136,11 +136,6 @@ export class TcpPeerNetwork {
     this.#context.clusterInstanceId = clusterInstanceId;
   }
 
-  /** @deprecated Use `setClusterInstanceId`. */
-  setBirth(clusterInstanceId: number): void {
-    this.setClusterInstanceId(clusterInstanceId);
-  }
-
   /**
    * Sets how many times this node's storage has been opened, including now. Storage restored from an older copy reports
    * a lower count than before. Peers receive it in {@link ConnectionEvent.directoryStarts}. Call it before
@@ -317,7 +312,7 @@ export class TcpPeerNetwork {
       },
       onPeerRequest: (request, respond) => {
         const { handlers } = this.#context;
-        (handlers.onPeerRequest ?? handlers.onQuestion)?.call(handlers, request, (response) => {
+        handlers.onPeerRequest?.(request, (response) => {
           checkBytes(response, "the response");
           respond(this.#toQueue(response));
         });

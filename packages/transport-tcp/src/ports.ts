@@ -183,6 +183,4 @@ export interface PeerNetworkHandlers {
    * framing, `respond` throws `frameTooLarge` and can be called again.
    */
   onPeerRequest?(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
-  /** @deprecated Implement `onPeerRequest`. */
-  onQuestion?(request: Uint8Array, respond: (bytes: Uint8Array) => void): void;
 }

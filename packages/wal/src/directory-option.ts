@@ -1,17 +1,15 @@
 import { requireObject, requirePath } from "./input/values.ts";
 
-/** Specifies the directory to operate on. `directory` is required unless its deprecated alias is given. */
+/** Specifies the directory to operate on. */
 export interface DirectoryOption {
   /** Absolute path of the directory. */
-  readonly directory?: string;
-  /** @deprecated Use `directory`. */
-  readonly folder?: string;
+  readonly directory: string;
 }
 
-/** Returns the directory that the options specify, under either name. `directory` takes precedence. */
+/** Checks and returns the directory that the options specify. */
 export function directoryOf(options: DirectoryOption): string {
   requireObject("the options", options);
-  const directory = options.directory ?? options.folder;
+  const { directory } = options;
   if (directory === undefined) throw new TypeError('the "directory" option is missing: set it to an absolute path');
   requirePath("directory", directory);
   return directory;

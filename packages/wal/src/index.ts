@@ -122,7 +122,3 @@ export type {
   ToLeader,
   Unsubscribe,
 } from "./replication/message.ts";
-
-// Deprecated names
-
-export * from "./deprecated.ts";

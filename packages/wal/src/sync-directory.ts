@@ -17,8 +17,7 @@ export function syncDirectory(at: SyncPorts, path: string, done: Done): void {
   const sync = () =>
     at.disk.syncFolder(path, (error) => {
       if (!isOutOfDescriptors(error)) return done(error);
-      if (!isLate)
-        at.log?.("warn", "too many open files: delaying a directory sync", { directory: path, folder: path });
+      if (!isLate) at.log?.("warn", "too many open files: delaying a directory sync", { directory: path });
       isLate = true;
       at.timers.set(RETRY_MS, sync);
     });

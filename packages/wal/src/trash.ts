@@ -98,7 +98,6 @@ export class Trash {
       const { message } = error as Error;
       this.#log("warn", "cannot remove the directory of a deleted partition; the next startup will retry", {
         directory,
-        folder: directory,
         error: message,
       });
     }

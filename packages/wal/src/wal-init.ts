@@ -18,7 +18,7 @@ import { WAL_OPTION_NAMES, type WalOptions } from "./wal-options.ts";
 export interface OpenWalOptions extends DirectoryOption {
   readonly disk: Disk;
   /** Absolute path of the WAL directory. Created if missing. Its parent must exist and be durable. */
-  readonly directory?: string;
+  readonly directory: string;
   /** The format of the batches, such as `entryFraming`. Always open a directory with the same one. */
   readonly framing: BatchFraming;
   readonly timers: Timers;

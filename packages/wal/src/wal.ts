@@ -30,7 +30,6 @@ import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
 import { keyOf, type PartitionKey } from "./replication/message.ts";
 import { RetainedLogs } from "./retained/retained-logs.ts";
-import { DeprecatedScrubMethods } from "./scrub/deprecated-methods.ts";
 import { restoreAllDeleted, restoreDeletedDirectory } from "./scrub/restore-deleted.ts";
 import { WalScrubber } from "./scrub/wal-scrubber.ts";
 import { makeDurableDirectory, syncDirectory } from "./sync-directory.ts";
@@ -70,7 +69,7 @@ export interface WalStats {
  * journal from the last checkpoint. Large appends can bypass the journal: they are synced "in place" in their segment,
  * and the journal records only their location.
  */
-export class Wal extends DeprecatedScrubMethods {
+export class Wal {
   /**
    * Verifies and repairs stored data. For Chronik's broker; not a stable API.
    *
@@ -127,7 +126,6 @@ export class Wal extends DeprecatedScrubMethods {
   }
 
   private constructor(init: OpenWalOptions) {
-    super();
     this.#init = init;
     this.#options = walOptions(init.options);
     this.#hooks = isolatedHooks(init);
@@ -237,11 +235,6 @@ export class Wal extends DeprecatedScrubMethods {
     return this.#journal.failure;
   }
 
-  /** @deprecated Use `hasInPlaceReferences`. */
-  get namesPlaces(): boolean {
-    return this.hasInPlaceReferences;
-  }
-
   /**
    * Whether the next startup needs batches that have bypassed the journal. Exact once the WAL is closed. See
    * `OpenWalOptions.beforeInPlace`.
@@ -256,11 +249,6 @@ export class Wal extends DeprecatedScrubMethods {
   get shutdownMarker(): string | null {
     const { shutdownMarker } = this.#journal;
     return shutdownMarker === null ? null : asciiText(shutdownMarker);
-  }
-
-  /** @deprecated Use `shutdownMarker`. */
-  get farewell(): string | null {
-    return this.shutdownMarker;
   }
 
   /** The logs of all partitions, in no particular order. */

@@ -119,27 +119,24 @@ async function run(): Promise<void> {
     exitWithUsageError("each --baseline needs a different name");
   }
   const { cases, groups, skipped } = chooseCases(tools);
-  await inTempDir(
-    { name: "bench", parent: values.directory ?? values.folder, keep: values.keep },
-    async (directory, signal) => {
-      const diskS = values.headline ? Math.min(options.seconds, HEADLINE_DISK_S_MAX) : options.seconds;
-      const diskBytesPerS = await bareDisk(directory, diskS);
-      const results: Measured[] = [];
-      try {
-        for (const [index, group] of groups.entries()) {
-          const groupDirectory = join(directory, `${index + 1}`);
-          results.push(await group(groupDirectory, { ...options, signal }));
-          if (!values.keep) rmSync(groupDirectory, { recursive: true, force: true });
-        }
-      } catch (error) {
-        skipped.push(`Incomplete: an error ended the run after ${results.length} of ${groups.length} groups of cases`);
-        throw error;
-      } finally {
-        const baselines = options.baselines.map(({ name }) => name);
-        if (results.length > 0) report(cases, results, { diskBytesPerS, skipped, baselines });
+  await inTempDir({ name: "bench", parent: values.directory, keep: values.keep }, async (directory, signal) => {
+    const diskS = values.headline ? Math.min(options.seconds, HEADLINE_DISK_S_MAX) : options.seconds;
+    const diskBytesPerS = await bareDisk(directory, diskS);
+    const results: Measured[] = [];
+    try {
+      for (const [index, group] of groups.entries()) {
+        const groupDirectory = join(directory, `${index + 1}`);
+        results.push(await group(groupDirectory, { ...options, signal }));
+        if (!values.keep) rmSync(groupDirectory, { recursive: true, force: true });
       }
-    },
-  );
+    } catch (error) {
+      skipped.push(`Incomplete: an error ended the run after ${results.length} of ${groups.length} groups of cases`);
+      throw error;
+    } finally {
+      const baselines = options.baselines.map(({ name }) => name);
+      if (results.length > 0) report(cases, results, { diskBytesPerS, skipped, baselines });
+    }
+  });
 }
 
 /** @throws Error if the build does not exist. */

@@ -48,7 +48,7 @@ const SESSION_FETCHES = 20_000;
 async function run(): Promise<void> {
   const rounds = positiveInteger("rounds", values.rounds);
   const partitions = positiveInteger("partitions", values.partitions);
-  const directory = mkdtempSync(join(values.directory ?? values.folder, "chronik-bench-"));
+  const directory = mkdtempSync(join(values.directory, "chronik-bench-"));
   const node = await BenchNode.start(directory);
   const client = node.connect();
   const measurements: { name: string; us: number }[] = [];

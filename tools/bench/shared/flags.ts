@@ -5,8 +5,6 @@ export const OUTPUT_FLAGS = {
   json: { type: "boolean", default: false },
 } as const;
 
-/** `--folder` is a deprecated alias of `--directory`. */
 export const DIRECTORY_FLAGS = {
-  directory: { type: "string" },
-  folder: { type: "string", default: tmpdir() },
+  directory: { type: "string", default: tmpdir() },
 } as const;

@@ -45,7 +45,7 @@ export async function startChronik({ directory, materials, signal }: Start): Pro
   const plan = { directory, materials, basePort: await findFreePorts(PORT_COUNT) };
   const node = await startChronikNode(
     directory,
-    `${serverProperties(plan)}chronik.founding.users=${SCRAM_USERS.join(",")}\n`,
+    `${serverProperties(plan)}chronik.bootstrap.users=${SCRAM_USERS.join(",")}\n`,
   );
   return whenReady({ name: "Chronik", plan, stop: () => node.stop(STOP_MS_MAX) }, signal);
 }

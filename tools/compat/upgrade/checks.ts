@@ -4,7 +4,7 @@ import { runExample } from "./examples.ts";
 import { listExamples } from "./history.ts";
 import { addPeerSecret, OPEN_PEERS_COMMIT } from "./peer-secret.ts";
 import type { Trial } from "./release-cluster.ts";
-import { type Release, ROLLING_RELEASES, supports } from "./releases.ts";
+import { RELEASES, type Release, ROLLING_RELEASES, supports } from "./releases.ts";
 import { upgradeAndRollBack } from "./rolling.ts";
 
 export const PARTS = ["data", "backup", "rolling", "secret", "examples"] as const;
@@ -12,8 +12,6 @@ export const PARTS = ["data", "backup", "rolling", "secret", "examples"] as cons
 export interface Check {
   readonly part: (typeof PARTS)[number];
   readonly name: string;
-  /** Checks with the same input have the same result, whatever their release is. */
-  readonly input?: string;
   run(trial: Trial): Promise<void>;
 }
 
@@ -30,9 +28,9 @@ export function checksOf(release: Release): Check[] {
   if (release.commit === OPEN_PEERS_COMMIT) {
     checks.push({ part: "secret", name: "secured cluster that gains a cluster secret", run: addPeerSecret });
   }
-  for (const { name, tree } of supports(release, "examples") ? listExamples(release.commit) : []) {
+  for (const { name, tree } of release === RELEASES.at(-1) ? listExamples(release.commit) : []) {
     const run = ({ current, directory }: Trial) => runExample(name, tree, current, directory);
-    checks.push({ part: "examples", name: `examples/${name}`, input: tree, run });
+    checks.push({ part: "examples", name: `examples/${name}`, run });
   }
   return checks;
 }

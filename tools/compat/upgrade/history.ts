@@ -24,7 +24,7 @@ export async function extract(tree: string, directory: string): Promise<void> {
   rmSync(archive);
 }
 
-/** Lists the projects in `examples/`. Projects with the same `tree` have the same files. */
+/** Lists the projects in `examples/`. */
 export function listExamples(commit: string): { readonly name: string; readonly tree: string }[] {
   const lines = git(ROOT, "ls-tree", "-d", `${commit}:examples`).split("\n");
   return lines.map((line) => line.split(/\s/)).map(([, , tree, name]) => ({ name: name!, tree: tree! }));

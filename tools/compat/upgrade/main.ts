@@ -56,18 +56,15 @@ await inTempDir({ name: "upgrade", keep: flags.keep }, async (scratch, signal) =
 
   async function checkReleases(): Promise<void> {
     const current = await packCheckout(join(scratch, "current"));
-    const inputs = new Map<string, string>();
+    let count = 0;
     for (const release of RELEASES.filter(({ commit }) => commit === (flags.release ?? commit))) {
       console.log(`${release.commit}: ${release.description}; lacks ${release.lacks.join(", ") || "nothing"}`);
       for (const check of checksOf(release).filter(({ part }) => part === (flags.only ?? part))) {
-        const name = `${release.commit} ${check.name}`;
-        const input = check.input ?? name;
-        if (inputs.has(input)) console.log(`same       ${name} has the files of ${inputs.get(input)}`);
-        else await steps.try(name, await prepare(check, release, current));
-        if (!inputs.has(input)) inputs.set(input, name);
+        await steps.try(`${release.commit} ${check.name}`, await prepare(check, release, current));
+        count++;
       }
     }
-    if (inputs.size === 0) throw new Error(`release ${flags.release} has no part ${flags.only}`);
+    if (count === 0) throw new Error(`release ${flags.release} has no part ${flags.only}`);
   }
 
   async function checkInjected(): Promise<void> {

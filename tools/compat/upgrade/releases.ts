@@ -13,7 +13,6 @@ export type Feature =
   | "backup"
   | "tiering"
   | "paused queues"
-  | "examples"
   /** Without it, upgrading the last node finalizes the upgrade. */
   | "deferred finalization";
 
@@ -35,14 +34,7 @@ export const RELEASES: readonly Release[] = [
     commit: "cc4c169",
     description: "stored format 1",
     featureLevel: 4,
-    lacks: [
-      "examples",
-      "node configurations",
-      "transactions",
-      "access control",
-      "consumer protocol",
-      ...SCHEMAS_AND_LATER,
-    ],
+    lacks: ["node configurations", "transactions", "access control", "consumer protocol", ...SCHEMAS_AND_LATER],
   },
   { commit: "0a31e125", description: "stored format 2", featureLevel: 12, lacks: SCHEMAS_AND_LATER },
   { commit: "c5070c3e", description: "schemas and share groups", featureLevel: 17, lacks: SCHEDULES_AND_LATER },

@@ -66,7 +66,7 @@ function facadePath({ file }: EntryPoint): string {
 
 /**
  * Returns a module with the opening comment and the supported exports of an entry point. Given the entry point itself,
- * TypeDoc would document a declaration under the first name that it finds, which can be a deprecated alias.
+ * TypeDoc would document a declaration under the first name that it finds, which can be an alias.
  */
 function facadeOf({ specifier, file, exports }: EntryPoint): string {
   const comment = /^\/\*\*(.*?)\*\/\n(?!export)/s.exec(readFileSync(file, "utf8"))?.[1] ?? "";

@@ -87,7 +87,7 @@ export class Outline {
       .flatMap(({ types }) => types.filter((type) => this.linkToNode(baseOf(checker, type)) !== undefined))
       .map((type) => checker.getTypeAtLocation(type));
     return (owner.children ?? []).filter((member) => {
-      if ((member.getSignature ?? member).isDeprecated() || member.flags.isProtected) return false;
+      if (member.flags.isProtected) return false;
       if (member.name === "name" && this.groupOf(owner) === "Errors") return false;
       const node = nodes.get(member);
       const inheritsComment =

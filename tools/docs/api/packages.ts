@@ -7,7 +7,6 @@ export interface EntryPoint {
   /** The import specifier, such as `@chronik/wal/node`. */
   readonly specifier: string;
   readonly file: string;
-  /** The exports that are not deprecated. */
   readonly exports: readonly { readonly name: string; readonly isTypeOnly: boolean }[];
 }
 

@@ -186,8 +186,7 @@ class PageRenderer {
   }
 
   #signatures(reflection: DeclarationReflection, name: string): string[] {
-    const signatures = (reflection.signatures ?? []).filter((signature) => !signature.isDeprecated());
-    return signatures.flatMap((signature) => this.#signature(signature, name));
+    return (reflection.signatures ?? []).flatMap((signature) => this.#signature(signature, name));
   }
 
   #signature(signature: SignatureReflection, name: string): string[] {

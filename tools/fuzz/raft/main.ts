@@ -6,7 +6,7 @@ import { hashes } from "./hashes.ts";
 process.exitCode = await main(process.argv.slice(2));
 
 async function main(argv: readonly string[]): Promise<number> {
-  const injectsBugs = argv.includes("--bugs") || argv.includes("--planted");
+  const injectsBugs = argv.includes("--bugs");
   let wanted: Arguments;
   try {
     wanted = parseArguments(argv);

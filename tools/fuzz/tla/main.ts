@@ -32,13 +32,12 @@ const { values } = parseArgs({
     seed: { type: "string", default: "1" },
     traces: { type: "boolean", default: false },
     bugs: { type: "boolean", default: false },
-    planted: { type: "boolean", default: false }, // Deprecated alias of --bugs.
     keep: { type: "boolean", default: false },
     jar: { type: "string" },
     help: { type: "boolean", default: false },
   },
 });
-const injectsBugs = values.bugs || values.planted;
+const injectsBugs = values.bugs;
 const seeds = Number(values.seeds ?? (injectsBugs ? 40 : 6));
 const firstSeed = Number(values.seed);
 

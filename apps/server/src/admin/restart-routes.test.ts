@@ -8,7 +8,6 @@ import { testRoutes } from "./testing/test-routes.ts";
 
 const CALM: NodeStanding = {
   reachesMajority: true,
-  hearsMajority: true,
   replicas: 12,
   behind: 0,
   needing: 0,

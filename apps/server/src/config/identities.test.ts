@@ -66,12 +66,9 @@ describe("bootstrap users", () => {
     expect(names({ overrides: [...fromFile.overrides, "cluster.bootstrap.policy=never"] })).toBeUndefined();
   });
 
-  it("can be set under the deprecated names chronik.founding.users and chronik.founding.users.file", () => {
-    writeFileSync(join(directory, "users"), ADMIN);
-    writeFileSync(join(directory, "old.properties"), `chronik.founding.users=${ADMIN}`);
-    expect(names({ file: "old.properties" })).toEqual(["admin"]);
-    expect(names({ environment: { KAFKA_CHRONIK_FOUNDING_USERS: ADMIN } })).toEqual(["admin"]);
-    expect(names({ overrides: ["chronik.founding.users.file=users"] })).toEqual(["admin"]);
+  it("are never ignored under an unknown name", () => {
+    expect(() => names({ overrides: [`chronik.founding.users=${ADMIN}`] })).toThrow("chronik.founding.users");
+    expect(() => names({ environment: { KAFKA_CHRONIK_FOUNDING_USERS: ADMIN } })).toThrow("chronik.founding.users");
   });
 
   it("can come from a file, which may be deleted once the data directory is formatted", () => {

@@ -2,7 +2,6 @@ import { resolve } from "node:path";
 import { ServerError } from "@chronik/common";
 import type { Lifetime } from "../node/lifetime.ts";
 import { nodeDirOf } from "./configs.ts";
-import { dataDirOf } from "./deprecated.ts";
 import { DiskStorage } from "./disk-storage.ts";
 import { MemoryStorage } from "./memory/memory-storage.ts";
 import type { Storage } from "./storage.ts";
@@ -18,7 +17,7 @@ export async function openStorage(
   nodeIds?: readonly number[],
 ): Promise<Storage> {
   const { memory = false } = options;
-  const dataDir = dataDirOf(options);
+  const { dataDir } = options;
   if (memory && dataDir !== undefined) {
     const message = `memory: true cannot be combined with dataDir (${dataDir}); remove one of them`;
     throw new ServerError("INVALID_CONFIGURATION", message);

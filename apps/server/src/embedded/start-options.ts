@@ -1,7 +1,6 @@
 import { LOG_LEVELS, PORT_MAX } from "@chronik/common";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
-import { dataDirOf } from "./deprecated.ts";
 import type { ClusterOptions, NodeOptions } from "./types.ts";
 
 /**
@@ -15,7 +14,7 @@ export function expectStartOptions(
 ): void {
   expectOptions(caller, options);
   const { logger, configs, httpControls = false, schemaRegistry = false } = options;
-  const dataDir = dataDirOf(options);
+  const { dataDir } = options;
   if (logger !== undefined && LOG_LEVELS.some((level) => typeof logger?.[level] !== "function"))
     throw invalid(`logger must have the methods ${LOG_LEVELS.join(", ")}, like console; got ${formatValue(logger)}`);
   if (dataDir !== undefined && (typeof dataDir !== "string" || dataDir === ""))

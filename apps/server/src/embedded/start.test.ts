@@ -8,7 +8,7 @@ import { AdminClient, expectSuccess } from "../../test/admin-client.ts";
 import { holdPort } from "../adapters/held-port.ts";
 import { RAFT_LISTENER } from "../node/peer-network.ts";
 import { startCluster, startNode } from "./start.ts";
-import type { RunningKafka } from "./types.ts";
+import type { NodeOptions, RunningKafka } from "./types.ts";
 
 let directory: string;
 beforeAll(() => {
@@ -96,11 +96,6 @@ test("a node that cannot start rejects startCluster() with its error, and the ot
   expect(cluster.nodes).toHaveLength(3);
 });
 
-test("the deprecated names dataFolder and loseNextAnswer still work", async () => {
-  const dataFolder = join(directory, "alias");
-  await expect(startNode({ dataFolder, dataDir: directory })).rejects.toThrow("remove dataFolder");
-  await using kafka = await startNode({ dataFolder });
-  expect(existsSync(join(dataFolder, "meta.properties"))).toBe(true);
-  kafka.loseNextAnswer("Metadata");
-  await expect(topicsOf(kafka)).rejects.toThrow("closed the connection");
+test("an unknown name of the data directory is rejected, so that no data goes to a temporary one", async () => {
+  await expect(startNode({ dataFolder: directory } as NodeOptions)).rejects.toThrow("dataFolder");
 });

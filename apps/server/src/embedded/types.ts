@@ -236,8 +236,6 @@ export interface StorageOptions {
   readonly memory?: boolean;
   /** A data directory that is kept after close. Cannot be combined with `memory`. */
   readonly dataDir?: string;
-  /** @deprecated Use `dataDir`. */
-  readonly dataFolder?: string;
 }
 
 /** Options of `startNode`. */
@@ -463,8 +461,6 @@ export interface KafkaControls {
    * ```
    */
   dropNextResponse(api: ApiName, which?: NextRequests): void;
-  /** @deprecated Use `dropNextResponse`. */
-  loseNextAnswer(api: ApiName, which?: NextRequests): void;
   /**
    * Removes all pending faults.
    *
@@ -651,7 +647,7 @@ export interface ConnectOptions {
 
 /** The test controls over HTTP. Every method returns a promise, so await `failNext` and the other faults too. */
 export type RemoteControls = Pick<KafkaControls, "records" | "untilRecords"> & {
-  [Name in keyof Omit<KafkaControls, "loseNextAnswer" | "records" | "untilRecords">]: (
+  [Name in keyof Omit<KafkaControls, "records" | "untilRecords">]: (
     ...values: Parameters<KafkaControls[Name]>
   ) => Promise<Awaited<ReturnType<KafkaControls[Name]>>>;
 };

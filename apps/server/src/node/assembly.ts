@@ -21,7 +21,6 @@ import type { DataDir } from "../data-dir/data-dir.ts";
 import { withDirectoryErrors } from "../data-dir/directory-errors.ts";
 import { readForkSchemaId } from "../data-dir/fork-schema-ids.ts";
 import type { JournalDir } from "../data-dir/journal-dir.ts";
-import { withDeprecatedFields } from "../deprecated.ts";
 import { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { metricsRoute } from "../telemetry/metrics-route.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
@@ -366,7 +365,7 @@ export class Assembly {
       return { nodeId: node, address: formatAddress({ host, port }), reachable, error: error?.message ?? null };
     });
     const clusterId = this.#directory?.clusterId ?? null;
-    return { ...withDeprecatedFields({ nodeId, clusterId, dataDir }), ...this.#broker?.status(), peers };
+    return { nodeId, clusterId, dataDir, ...this.#broker?.status(), peers };
   }
 }
 

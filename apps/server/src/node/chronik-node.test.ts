@@ -239,7 +239,6 @@ it("reports its startup step on the admin listener", async () => {
   expect(JSON.parse(await get("/status"))).toMatchObject({ ready: false, nodeId: 1, peers: [] });
   expect(JSON.parse(await get("/status"))).toMatchObject({
     dataDir: expect.any(String),
-    dataFolder: expect.any(String),
   });
   await node.stop();
   await started;

@@ -52,7 +52,6 @@ describe("chronik status", () => {
     expect(baseline).toMatchObject({
       code: 0,
       healthy: true,
-      isWell: true,
       problems: [],
       metadataLeader: expect.any(Number),
       quorum: { voters: [1, 2, 3], toleratedFailures: 1 },
@@ -105,7 +104,6 @@ describe("chronik status", () => {
     expect(without).toMatchObject({
       code: 1,
       healthy: false,
-      isWell: false,
       problems: expect.arrayContaining(["node 3 is down", "1 partition below min.insync.replicas: strict-0"]),
       quorum: { voters: [1, 2, 3], toleratedFailures: 0 },
       partitions: { offline: [], belowMinInSync: ["strict-0"] },
@@ -116,7 +114,7 @@ describe("chronik status", () => {
     const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
     const waiting = status({ wait: 60 });
     await third!.start();
-    expect(await waiting).toMatchObject({ code: 0, healthy: true, isWell: true });
+    expect(await waiting).toMatchObject({ code: 0, healthy: true });
     expect(stderr.mock.calls[0]).toEqual(["chronik: waiting: node 3 is down\n"]);
   });
 

@@ -160,7 +160,7 @@ export interface BrokerOptions {
   readonly schemaRegistryUrl?: () => string | null;
   /** Absolute path of the directory that holds all of the node's data. No other process may use it. */
   readonly dataDir?: string;
-  /** The former name of `dataDir`, used if that is not set. `BrokerNode` requires only one of the two. */
+  /** The data directory, if `dataDir` is not set. `BrokerNode` requires only one of the two. */
   readonly dataFolder: string;
   /**
    * The initial voters, including this node, in ascending order. Applies until the membership changes. Empty if this
@@ -250,8 +250,6 @@ export interface BrokerOptions {
   readonly transactions: TransactionOptions;
   /** The first users of a new cluster. Ignored if the cluster has ever had users. Default: none. */
   readonly bootstrapUsers?: readonly BootstrapUser[];
-  /** @deprecated Use `bootstrapUsers`. */
-  readonly foundingUsers?: readonly BootstrapUser[];
   /**
    * Default: this node has no opinion on the users that others manage.
    *

@@ -198,7 +198,6 @@ const OPTIONS: Checks<BrokerOptions> = {
   }),
   bootstrapUsers: omissible(users),
   managedUsers: omissible(managedUsers),
-  foundingUsers: omissible(users),
   delegationTokens: omissible(
     settings<Group<"delegationTokens">>({
       secretKey: secret("a non-empty string", (key) => typeof key === "string" && key !== ""),

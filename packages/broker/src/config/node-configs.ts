@@ -641,8 +641,6 @@ export type ReleasedNodeConfigValues = Omit<NodeConfigValues, LaterConfigName> &
 
 /** Alternative names of configurations. */
 export const NODE_CONFIG_SYNONYMS: ReadonlyMap<string, NodeConfigName> = new Map([
-  ["chronik.founding.users", "chronik.bootstrap.users"],
-  ["chronik.founding.users.file", "chronik.bootstrap.users.file"],
   ["broker.id", "node.id"],
   ["delegation.token.master.key", "delegation.token.secret.key"],
   ["log.dir", "log.dirs"],

@@ -32,7 +32,7 @@ const SECURITY_NAMES: readonly string[] = [
 
 /** Every name in these namespaces concerns security. */
 const NAMESPACE =
-  /^(ssl|m?tls|sasl|security|authorizer|acls?|super|delegation\.token|chronik\.(admin|cluster|bootstrap(?!\.servers)|founding|ssl|tls|sasl))\./;
+  /^(ssl|m?tls|sasl|security|authorizer|acls?|super|delegation\.token|chronik\.(admin|cluster|bootstrap(?!\.servers)|ssl|tls|sasl))\./;
 
 /** Variants that are too far from the real name for an edit distance, and that no client uses. */
 const VARIANTS: readonly (readonly [pattern: RegExp, meant: string])[] = [

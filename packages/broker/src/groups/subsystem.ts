@@ -11,7 +11,6 @@ import {
   internalTopicDirectory,
   internalTopicLog,
 } from "../coordinator/index.ts";
-import { expirationTimersOf } from "../deprecated-options.ts";
 import { LEVELS, OFFSETS_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { AddPartitions, ReplicaServices } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
@@ -82,7 +81,7 @@ function makeCoordinator(
     clock: skippingClock(clock, time),
     retentionTime: skippingTime(retentionTime, time),
     timers: time.timers,
-    expirationTimers: expirationTimersOf(time, timers),
+    expirationTimers: time?.expirationTimers ?? timers,
     writing: { clock, timers },
   });
   return new GroupCoordinator({

@@ -33,7 +33,7 @@ function describeDirectory(services: PartitionServices, { topics }: Request, ver
     return { errorCode: errorCodes.NONE, logDir, topics: describeReplicas(services, topics), ...volume, ...cordon };
   } catch (error) {
     services.ports.logger.warn("cannot read the size of the file system", {
-      folder: logDir,
+      directory: logDir,
       reason: (error as Error).message,
     });
     // An empty list would let a drain conclude that no replica is left.

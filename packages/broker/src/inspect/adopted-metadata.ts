@@ -25,7 +25,7 @@ import {
   validateGroupConfig,
 } from "../config/index.ts";
 import { openRaftLog, validateAlteration } from "../controller/index.ts";
-import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
+import { dataDirOf, type WithDataDir } from "../data-dir-option.ts";
 import type { AccessChange, MetadataCommand } from "../metadata/index.ts";
 import {
   ALL_NODES,
@@ -55,7 +55,6 @@ import type { BrokerPorts, ScramCredential } from "../ports.ts";
 import { type Acl, aclProblem, writeAcl } from "../security/index.ts";
 import { advanceCounters, LEADER_EPOCH_GAP } from "./advance-counters.ts";
 import { checkAdoptionTarget, checkWritePorts } from "./check-arguments.ts";
-import { type MetadataImage as ExposedImage, withDeprecatedFields } from "./deprecated-image.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
 
 /** A topic imported from another broker. */
@@ -121,8 +120,8 @@ export class AdoptedMetadata {
   }
 
   /** The metadata so far. For Chronik's own tools; it may change in any release. */
-  get image(): ExposedImage {
-    return withDeprecatedFields(this.#image);
+  get image(): MetadataImage {
+    return this.#image;
   }
 
   /** Adds a topic. Returns the unsupported configurations that were dropped, or the reason for rejecting the topic. */

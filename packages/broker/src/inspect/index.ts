@@ -14,7 +14,3 @@ export { planRecovery, type RecoveryPlan, type RecoveryTarget, recoverQuorum } f
 
 export { AdoptedMetadata, type AdoptedTopic, type AdoptingNode, type DroppedConfig } from "./adopted-metadata.ts";
 export { AdoptedProducers, type OpenTransaction } from "./adopted-producers.ts";
-
-// Deprecated names
-
-export * from "./deprecated.ts";

@@ -21,7 +21,7 @@ import {
 import type { Defer, Disk, Timers } from "@chronik/wal";
 import { arrayOf, checkFunction, checkNodeId } from "../checks.ts";
 import { configurationInNodeIds, directoryOf, inNodeIds, openRaftLog } from "../controller/index.ts";
-import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
+import { dataDirOf, type WithDataDir } from "../data-dir-option.ts";
 import type { MetadataImage, SetDesiredRole, TopicImage } from "../metadata/index.ts";
 import {
   encodeProposal,
@@ -51,8 +51,6 @@ export interface RecoveryPlan {
   readonly report: RecoveryReport;
   /** The cluster instance id ({@link MetadataImage.clusterInstanceId}); null if there is none. */
   readonly clusterInstanceId: string | null;
-  /** @deprecated Use `clusterInstanceId`. */
-  readonly birth: string | null;
   readonly topicCount: number;
   /** The feature level, if it is held after the recovery. */
   readonly heldLevel?: number;
@@ -102,7 +100,6 @@ export function planRecovery(
     survivor,
     report: result.report,
     clusterInstanceId,
-    birth: clusterInstanceId,
     topicCount: topics.size,
     sameMachine,
     ...held,

@@ -60,11 +60,6 @@ export class RequestMeter {
     return this.#clock.monotonicMs();
   }
 
-  /** @deprecated Use `responded`. */
-  answered(...request: Parameters<RequestMeter["responded"]>): void {
-    this.responded(...request);
-  }
-
   /**
    * @param beganMs The value of {@link nowMs} when the request arrived.
    * @param wokenMs Its value when a waiting fetch got data or timed out.

@@ -4,7 +4,7 @@ import type { BackupHost, BackupService, TierReader } from "../backup/index.ts";
 import { checkBoolean, checkBytes, checkFunction, checkObject, omissible, withoutNulls } from "../checks.ts";
 import { type BrokerOptions, normalizedOptions } from "../config/index.ts";
 import { type DiskStall, formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
-import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
+import { dataDirOf, type WithDataDir } from "../data-dir-option.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
 import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE } from "../metadata/index.ts";
@@ -186,11 +186,6 @@ export class BrokerNode {
   /** Handles a Raft message. `clusterInstanceId` is the sender's; see `PeerNetwork.setClusterInstanceId`. */
   onRaftMessage(message: Message, clusterInstanceId = 0): void {
     if (this.#opened?.voting.quorum.accepts(message, clusterInstanceId)) this.#opened.log.loop.step(message);
-  }
-
-  /** @deprecated Use `onPeerRequest`. */
-  onQuestion(request: Uint8Array, send: (bytes: Uint8Array) => void): void {
-    this.onPeerRequest(request, send);
   }
 
   /** Handles a peer request, possibly from a node that is not a member; see `PeerNetwork.ask`. */

@@ -14,7 +14,7 @@ import {
   withMethods,
 } from "../checks.ts";
 import { checkOptions, OPTION_NAMES } from "../config/index.ts";
-import { dataDirOf } from "../deprecated-options.ts";
+import { dataDirOf } from "../data-dir-option.ts";
 import type { Endpoint } from "../metadata/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { checkAuthorizer } from "../security/index.ts";

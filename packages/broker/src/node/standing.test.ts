@@ -25,7 +25,6 @@ function standingOf({ image }: TestCluster, self: number, voters = [...image.nod
 
 const FREE = {
   reachesMajority: true,
-  hearsMajority: true,
   behind: 0,
   needing: 0,
   alone: 0,

@@ -17,8 +17,6 @@ import type { Scrubber, StorageFinding } from "../partitions/index.ts";
 export interface NodeStanding {
   /** Whether the node is connected to a majority of the voters. If not, the other fields may be stale. */
   readonly reachesMajority: boolean;
-  /** @deprecated Use `reachesMajority`. */
-  readonly hearsMajority: boolean;
   /** Replicas on this node. */
   readonly replicas: number;
   /** Replicas on this node that are out of sync. */
@@ -73,7 +71,6 @@ export function nodeStanding({ image, self, voters, isConnected, corruption }: S
   const reachesMajority = formsMajority(voters, self, isConnected);
   return {
     reachesMajority,
-    hearsMajority: reachesMajority,
     ...counts,
     ...stopImpact({ image, voters, stopping: [self], isConnected }),
     hasCorruptStartupFile: corruption.some(({ kind }) => kind === "journal" || kind === "metadataLog"),

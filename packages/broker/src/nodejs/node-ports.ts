@@ -4,7 +4,7 @@ import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate, nodeClock } from "@chronik/wal/internal/node";
 import { nodeDisk, nodeTimers } from "@chronik/wal/node";
 import { checkObject } from "../checks.ts";
-import type { BrokerPorts, ClientTime, Logger, PeerNetwork } from "../ports.ts";
+import type { BrokerPorts, Logger, PeerNetwork } from "../ports.ts";
 import { nodeHashing } from "./node-hashing.ts";
 import { nodeRandom } from "./node-random.ts";
 
@@ -24,16 +24,7 @@ const stderrLogger: Logger = {
   error: (message, fields) => console.error(lineOf(message, fields)),
 };
 
-/**
- * Like the general form, but the result keeps the type of a `clientTime` that has the deprecated `looks`.
- *
- * @internal
- */
-export function nodePorts(
-  ports: Partial<BrokerPorts> & { readonly clientTime: ClientTime },
-): BrokerPorts & { readonly clientTime?: ClientTime };
 /** Returns the Node.js implementations of all ports, for a single-node cluster. `ports` overrides individual ones. */
-export function nodePorts(ports?: Partial<BrokerPorts>): BrokerPorts;
 export function nodePorts(ports: Partial<BrokerPorts> = {}): BrokerPorts {
   checkObject(ports, "ports");
   const required = {

@@ -7,12 +7,12 @@ import {
   OPTION_NAMES,
   STANDARD_TOPIC_CONFIG,
 } from "../config/index.ts";
-import { type DeprecatedOneNodeOptions, dataDirOf } from "../deprecated-options.ts";
+import { dataDirOf } from "../data-dir-option.ts";
 
 /** The required options of a single node. All others have defaults. */
 export type OneNodeOptions = Partial<BrokerOptions> &
   Pick<BrokerOptions, "clusterId" | "directoryId" | "incarnation"> &
-  ({ readonly dataDir: string } | DeprecatedOneNodeOptions);
+  ({ readonly dataDir: string } | { readonly dataFolder: string });
 
 /**
  * Returns options for a single-node cluster. Uses Kafka's defaults, plus two overrides from its single-node

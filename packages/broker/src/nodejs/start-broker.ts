@@ -4,7 +4,7 @@ import { nodeBufferPool, restrictDirectory } from "@chronik/wal/internal/node";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
 import { checkFunction, checkObject, checkPort, checkString } from "../checks.ts";
 import type { BrokerOptions } from "../config/index.ts";
-import { type DeprecatedStartBrokerOptions, dataDirOf } from "../deprecated-options.ts";
+import { dataDirOf } from "../data-dir-option.ts";
 import { BrokerError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
 import { abandonNode, BrokerNode, checkPlacement, checkValues } from "../node/index.ts";
@@ -19,9 +19,9 @@ import { oneNodeOptions } from "./one-node-options.ts";
 const LISTENER = "PLAINTEXT";
 
 /** Options of {@link startBroker}. */
-export interface StartBrokerOptions extends Partial<DeprecatedStartBrokerOptions> {
-  /** Directory for the broker's data. Required. Created if it does not exist. */
-  readonly dataDir?: string;
+export interface StartBrokerOptions {
+  /** Directory for the broker's data. Created if it does not exist. */
+  readonly dataDir: string;
   /** Address to listen on. Default: `127.0.0.1`, which only this machine can reach. */
   readonly host?: string;
   /** Port to listen on. Default: a free port. */
@@ -49,7 +49,7 @@ interface Settings extends Required<Pick<StartBrokerOptions, "host" | "port" | "
   readonly ports: BrokerPorts;
 }
 
-const NAMES = ["dataDir", "dataFolder", "folder", "host", "port", "options", "ports", "onFatal"];
+const NAMES = ["dataDir", "host", "port", "options", "ports", "onFatal"];
 
 /** A single-node Kafka broker that runs in this process. */
 export interface RunningBroker {

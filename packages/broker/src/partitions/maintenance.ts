@@ -1,7 +1,6 @@
 /** The subsystems that work on this node's replicas in the background. */
 import type { Compression } from "@chronik/kafka-protocol";
 import type { PartitionKey, Wal } from "@chronik/wal";
-import { expirationTimersOf } from "../deprecated-options.ts";
 import { LEVELS, storedTopic } from "../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../subsystem/index.ts";
 import { LogCleaner } from "./compaction/log-cleaner.ts";
@@ -32,7 +31,7 @@ export function retentionSubsystem(
     arrivals,
     onChecked: () => arrivals.save(isAssigned),
     isDiskFull: () => wal.diskFull,
-    timers: expirationTimersOf(ports.clientTime, ports.timers),
+    timers: ports.clientTime?.expirationTimers ?? ports.timers,
     logger: ports.logger,
     intervalMs: options.retentionCheckIntervalMs,
   });

@@ -1,9 +1,9 @@
-import type { NodeAssembly } from "../node/assembly.ts";
+import type { NodeAssembly as Subsystems } from "../node/assembly.ts";
 
-/** The components of a node, under the names that `inspectNode` has released. */
-export type NodeComponents = Readonly<ReturnType<typeof componentsOf>>;
+/** The components of a node, as `inspectNode` returns them. */
+export type NodeAssembly = Readonly<ReturnType<typeof componentsOf>>;
 
-export function componentsOf(node: NodeAssembly) {
+export function componentsOf(node: Subsystems) {
   const { memory, wal, raftLog, format } = node.storage;
   const { config, replicas, mayBeOutdated } = node.services;
   const { metadata, loop, changeLog } = node.log;

@@ -1,6 +1,5 @@
 import { assemblyOf, type BrokerNode } from "../node/broker-node.ts";
-import { componentsOf } from "./components.ts";
-import { type NodeAssembly, withDeprecatedParts } from "./deprecated-members.ts";
+import { componentsOf, type NodeAssembly } from "./components.ts";
 
 const inspected = new WeakMap<object, NodeAssembly>();
 
@@ -11,6 +10,6 @@ const inspected = new WeakMap<object, NodeAssembly>();
 export function inspectNode(node: BrokerNode): NodeAssembly | null {
   const assembly = assemblyOf(node);
   if (assembly === null) return null;
-  if (!inspected.has(assembly)) inspected.set(assembly, withDeprecatedParts(componentsOf(assembly)));
+  if (!inspected.has(assembly)) inspected.set(assembly, componentsOf(assembly));
   return inspected.get(assembly)!;
 }

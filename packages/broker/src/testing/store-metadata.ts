@@ -1,8 +1,8 @@
 import type { Defer, Disk, Timers } from "@chronik/wal";
 import { openRaftLog } from "../controller/raft/raft-log.ts";
-import { dataDirOf, type WithDataDir } from "../deprecated-options.ts";
+import { dataDirOf, type WithDataDir } from "../data-dir-option.ts";
+import type { MetadataCommand } from "../metadata/command.ts";
 import { encodeProposal } from "../metadata/proposal-codec.ts";
-import { type MetadataCommand, withCurrentKind } from "./deprecated-members.ts";
 
 /** Small files, because creating them dominates the cost. */
 const JOURNAL = { fileBytes: 256 * 1024, firstFileBytes: 16 * 1024, readyFilesMax: 1 };
@@ -20,7 +20,7 @@ export function storeMetadata(
   const log = openRaftLog({ disk, directory, defer, timers, onFailure: done, ...sizes });
   const entries = commands.map((command, position) => {
     const requestId = { proposer: 1, incarnation: "life 1", sequence: position + 1 };
-    const data = encodeProposal({ requestId, basisIndex: position, command: withCurrentKind(command) });
+    const data = encodeProposal({ requestId, basisIndex: position, command });
     return { index: position + 1, term: 1, kind: "command" as const, data };
   });
   log.append({ entries, hardState: { term: 1, vote: 1, commit } }, (error) => (error ? done(error) : log.close(done)));

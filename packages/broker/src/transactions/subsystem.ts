@@ -5,7 +5,6 @@ import {
   internalTopicDirectory,
   internalTopicLog,
 } from "../coordinator/index.ts";
-import { expirationTimersOf } from "../deprecated-options.ts";
 import { OFFSETS_TOPIC, TRANSACTION_VERSION, TRANSACTIONS_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { ReplicaServices } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
@@ -61,7 +60,7 @@ function makeCoordinator(
   const skipping = (time: NonNullable<BrokerPorts["clientTime"]>) => ({
     clock: skippingClock(clock, time),
     retentionTime: skippingTime(retentionTime, time),
-    expirationTimers: expirationTimersOf(time, timers),
+    expirationTimers: time?.expirationTimers ?? timers,
     writing: { clock, timers },
   });
   return new TransactionCoordinator({

@@ -42,7 +42,7 @@ export async function secure(directory: string, nodeIds: readonly number[], host
       `listener.name.controller.ssl.truststore.location=${trustStore}`,
       `listener.name.clients.sasl.enabled.mechanisms=${SCRAM},PLAIN`,
       `listener.name.clients.plain.sasl.jaas.config=${PLAIN_MODULE} required user_${USER}="${password}";`,
-      `chronik.founding.users=${SCRAM}=[name=${USER},password=${password}]`,
+      `chronik.bootstrap.users=${SCRAM}=[name=${USER},password=${password}]`,
       `chronik.admin.token=${adminToken}`,
     ],
   };

@@ -23,7 +23,7 @@ describe("the transaction audit", () => {
     read(0, 0);
     read(1, 2);
     const verdict = judge(new Map([[0, 0]]), 2);
-    expect(verdict).toEqual({ passed: true, acknowledged: 1, answered: 1, copied: 2, problems: [] });
+    expect(verdict).toEqual({ passed: true, acknowledged: 1, copied: 2, problems: [] });
     expect(formatTransactionVerdict(verdict)).toBe("1 commits acknowledged, 2 transactions complete and unique");
   });
 

@@ -16,8 +16,6 @@ export interface TransactionVerdict {
   readonly passed: boolean;
   /** Number of acknowledged commits. */
   readonly acknowledged: number;
-  /** @deprecated Same as `acknowledged`. Kept for readers of the JSON report. */
-  readonly answered: number;
   /** Number of inputs that were copied completely and exactly once. */
   readonly copied: number;
   /** One sentence per problem. */
@@ -115,7 +113,6 @@ export class TransactionAudit {
     return {
       passed: problems.length === 0,
       acknowledged,
-      answered: acknowledged,
       copied,
       problems,
       ...locationsMember(locations, this.#locations),

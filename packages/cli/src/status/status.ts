@@ -2,7 +2,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isRetriableError } from "@chronik/client";
 import { formatAddress, nodeClock } from "@chronik/common";
 import { deadlineMsOf, underDeadline } from "../deadline.ts";
-import { withIsWell } from "../deprecated.ts";
 import { note, printsJson } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import type { ExitStatus } from "../run-command.ts";
@@ -34,7 +33,7 @@ export async function showStatus(flags: StatusFlags, output: Output, watcher?: W
   try {
     if (flags.watch) return await watch(() => readOrUnreachable(read), flags, output, watcher);
     const status = flags.wait === undefined ? await readNow(connection, read) : await untilHealthy(read, flags.wait);
-    printOutcome(output, flags, statusLines(status).flatMap(formatLine), withIsWell(status));
+    printOutcome(output, flags, statusLines(status).flatMap(formatLine), status);
     return status.healthy ? 0 : 1;
   } finally {
     cluster.close();

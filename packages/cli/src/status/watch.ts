@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "@chronik/common";
-import { withIsWell } from "../deprecated.ts";
 import { Interruption } from "../interruption.ts";
 import type { Output } from "../output.ts";
 import type { ExitStatus } from "../run-command.ts";
@@ -80,7 +79,7 @@ class ChangePrinter {
     const changed = statusLines(status).filter(({ title, changeKey }) => this.#changeKeys.get(title) !== changeKey);
     for (const { title, changeKey } of changed) this.#changeKeys.set(title, changeKey);
     if (!this.#json) for (const line of changed.flatMap(formatLine)) this.#output.line(`${timeNow()} ${line}`);
-    else if (changed.length > 0) this.#output.json(withIsWell({ time: timeNow(), ...status }));
+    else if (changed.length > 0) this.#output.json({ time: timeNow(), ...status });
   }
 }
 

@@ -24,7 +24,7 @@ test("budget flags override the bounds of the scopes", () => {
 
 test("parses --bugs and --help", () => {
   expect(parseModelFlags(["--bugs", "--only", "KIP"])).toMatchObject({ mode: "bugs", only: "KIP" });
-  expect(parseModelFlags(["--planted", "--only", "KIP"])).toMatchObject({ mode: "bugs", only: "KIP" });
+  expect(parseModelFlags(["--bugs", "--only", "KIP"])).toMatchObject({ mode: "bugs", only: "KIP" });
   expect(parseModelFlags(["--help"]).mode).toBe("help");
 });
 

@@ -52,7 +52,6 @@ export function parseModelFlags(args: readonly string[]): ModelFlags {
     minutes: TEXT,
     jobs: TEXT,
     bugs: SWITCH,
-    planted: SWITCH, // Deprecated alias of --bugs.
     help: SWITCH,
   });
   const budgets: Partial<Record<Budget, number>> = {};
@@ -60,7 +59,7 @@ export function parseModelFlags(args: readonly string[]): ModelFlags {
     const text = values[flag as keyof typeof BUDGETS];
     if (text !== undefined) budgets[budget] = parseInteger(flag, text, 0, BUDGET_MAX);
   }
-  const injectsBugs = values.bugs === true || values.planted === true;
+  const injectsBugs = values.bugs === true;
   if (injectsBugs && Object.keys(budgets).length > 0) throw new FlagError("--bugs cannot be used with budget flags");
   const minutes = Number(values.minutes ?? MINUTES_DEFAULT);
   if (!(minutes > 0)) throw new FlagError(`--minutes takes a number above 0, not "${values.minutes}"`);

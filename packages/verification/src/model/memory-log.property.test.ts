@@ -91,7 +91,7 @@ class Pair {
     };
     return Wal.open({
       disk: this.#disk,
-      folder: "/data",
+      directory: "/data",
       framing: kafkaBatchFraming,
       timers,
       wallClock: this.#scheduler,

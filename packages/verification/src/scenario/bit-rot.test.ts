@@ -14,7 +14,7 @@ function journalOf(groups: number) {
     Journal.open(
       {
         disk,
-        folder: "/data/journal",
+        directory: "/data/journal",
         defer: (callback) => scheduler.defer(callback),
         timers: scheduler.timers,
         options: { fileBytes: 16_384, firstFileBytes: 16_384, readyFilesMax: 1 },

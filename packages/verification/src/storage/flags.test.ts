@@ -9,7 +9,6 @@ describe("flags of wal:crash", () => {
 
   test("select a single seed, injected bugs or help", () => {
     expect(parseCrashFlags(["--seed", "17"])).toMatchObject({ mode: "seed", seed: 17 });
-    expect(parseCrashFlags(["--planted"])).toEqual(parseCrashFlags(["--bugs"]));
     expect(parseCrashFlags(["--bugs", "--only", "torn", "--seeds", "5"])).toMatchObject({
       mode: "bugs",
       only: "torn",

@@ -59,12 +59,11 @@ export function parseCrashFlags(args: readonly string[]): CrashFlags {
     seed: TEXT,
     jobs: TEXT,
     bugs: SWITCH,
-    planted: SWITCH, // Deprecated alias of --bugs.
     only: TEXT,
     seeds: TEXT,
     help: { type: "boolean", short: "h" },
   });
-  const injectsBugs = values.bugs === true || values.planted === true;
+  const injectsBugs = values.bugs === true;
   const reject = (names: readonly (keyof typeof values)[], why: string) => {
     const stray = names.find((name) => values[name] !== undefined);
     if (stray !== undefined) throw new FlagError(`--${stray} ${why}`);

@@ -33,7 +33,3 @@ export {
   type JournalVisitor,
 } from "./journal.ts";
 export { type WalFrame, WalFrameReader, type WalFrameReport } from "./wal-frames.ts";
-
-// Deprecated names
-
-export * from "./deprecated.ts";

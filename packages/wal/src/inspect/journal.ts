@@ -110,7 +110,7 @@ export interface JournalVisitor {
 export interface InspectJournalOptions extends DirectoryOption {
   readonly disk: Disk;
   /** The journal directory. */
-  readonly directory?: string;
+  readonly directory: string;
   /** First sequence number that the owner needs. Files entirely below it are skipped. By default all are read. */
   readonly from?: number | undefined;
 }

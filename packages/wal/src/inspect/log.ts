@@ -87,7 +87,7 @@ export interface InspectLogOptions extends DirectoryOption {
   readonly disk: Disk;
   readonly framing: BatchFraming;
   /** Absolute path of the log directory. */
-  readonly directory?: string;
+  readonly directory: string;
   /** The log according to the checkpoint and the journal. Without it, only the directory's contents are used. */
   readonly stored?: StoredLog;
 }

@@ -35,7 +35,7 @@ export interface OpenJournalOptions extends DirectoryOption {
   /**
    * Absolute path of a directory used only by the journal. Created if missing. Its parent must exist and be durable.
    */
-  readonly directory?: string;
+  readonly directory: string;
   readonly defer: Defer;
   readonly timers: Timers;
   readonly options?: Partial<JournalOptions>;

@@ -352,11 +352,6 @@ export class Journal {
     else this.#init.defer(() => done(this.#failure ?? new WalError("closed", "the journal is closed")));
   }
 
-  /** @deprecated Use `shutdownMarker`. */
-  get farewell(): Uint8Array | null {
-    return this.shutdownMarker;
-  }
-
   /**
    * Makes all accepted appends durable, then closes the files. Later appends are rejected.
    *

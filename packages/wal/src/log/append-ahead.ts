@@ -9,8 +9,6 @@ import type { SegmentContext } from "./segment-context.ts";
 export interface AppendAhead {
   /** Whether appending a batch of this size would noticeably block the event loop. */
   isWorthwhile(sizeBytes: number): boolean;
-  /** @deprecated Use `isWorthwhile`. */
-  pays(sizeBytes: number): boolean;
   /**
    * Checks that the bytes are exactly one batch with a valid checksum.
    *
@@ -70,10 +68,6 @@ export class LargeBatches implements AppendAhead {
 
   isWorthwhile(sizeBytes: number): boolean {
     return isLargeBatch(this.#context, sizeBytes);
-  }
-
-  pays(sizeBytes: number): boolean {
-    return this.isWorthwhile(sizeBytes);
   }
 
   verify(batch: Uint8Array, done: (isIntact: boolean) => void): void {

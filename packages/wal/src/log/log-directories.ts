@@ -36,7 +36,6 @@ export class LogDirectories {
       const aside = this.#moveAside(log);
       logEvent("warn", "renamed an unknown directory that had the name of a new partition", {
         directory,
-        folder: directory,
         aside,
       });
     }
@@ -64,7 +63,6 @@ export class LogDirectories {
       const { message } = error as Error;
       logEvent("error", `cannot rename the log directory of ${partition}; the next startup will retry`, {
         directory,
-        folder: directory,
         error: message,
       });
       return;

@@ -16,7 +16,3 @@ export { nodeTimers } from "./node-timers.ts";
 
 export { createDurableDirectory } from "./create-durable-directory.ts";
 export { SocketLock } from "./socket-lock.ts";
-
-// Deprecated names
-
-export * from "./deprecated.ts";

@@ -2,7 +2,3 @@
 
 export { DurableRaftLog, type OpenRaftLogOptions, type RaftLogEnd } from "./raft-log.ts";
 export { RaftLogError } from "./raft-log-error.ts";
-
-// Deprecated names
-
-export * from "./deprecated.ts";

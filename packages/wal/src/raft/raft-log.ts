@@ -40,7 +40,7 @@ export interface OpenRaftLogOptions extends DirectoryOption {
   readonly mirror: LogMirror;
   readonly disk: Disk;
   /** Absolute path of a directory used only by this log. Created if missing. */
-  readonly directory?: string;
+  readonly directory: string;
   readonly defer: Defer;
   readonly timers: Timers;
   /** Called once if the journal fails. No further write becomes durable, and the node must stop. */

@@ -2,7 +2,3 @@
 
 export { type LostPart, planTruncation, type TruncationPlan } from "./plan-truncation.ts";
 export { backUpTruncatedData, type TruncationInit, truncateLog } from "./truncate-log.ts";
-
-// Deprecated names
-
-export * from "./deprecated.ts";

@@ -22,7 +22,7 @@ export const BACKUP_DIRECTORY = "damaged";
 export interface TruncationInit extends DirectoryOption {
   readonly disk: Disk;
   /** The WAL directory, which must not be open. */
-  readonly directory?: string;
+  readonly directory: string;
   readonly framing: BatchFraming;
 }
 

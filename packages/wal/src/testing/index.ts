@@ -22,7 +22,3 @@ export {
 // The test suite for adapters of the `Disk` port
 
 export { type DiskUnderTest, diskCompliance, type TestRunner } from "./disk-compliance.ts";
-
-// Deprecated names
-
-export * from "./deprecated.ts";

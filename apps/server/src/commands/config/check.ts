@@ -1,7 +1,6 @@
 import type { Output } from "@chronik/cli";
 import { formatAddress } from "@chronik/common";
 import type { NodeConfig } from "../../config/node-config.ts";
-import { withDeprecatedFields } from "../../deprecated.ts";
 import type { StartFlags } from "../flags.ts";
 import { validateConfig } from "./validate-config.ts";
 
@@ -13,7 +12,7 @@ export interface CheckFlags extends StartFlags {
 export async function checkConfig(flags: CheckFlags, output: Output): Promise<number> {
   const { config, problems, warnings } = await validateConfig(flags);
   const valid = problems.length === 0;
-  if (flags.json) output.json(withDeprecatedFields({ valid, problems, warnings }));
+  if (flags.json) output.json({ valid, problems, warnings });
   else {
     for (const problem of problems) output.line(`problem: ${problem}`);
     for (const warning of warnings) output.line(`warning: ${warning}`);

@@ -13,7 +13,6 @@ import {
 } from "@chronik/common";
 import { type LoadedConfig, loadConfig } from "../../config/load.ts";
 import type { NodeConfig } from "../../config/node-config.ts";
-import { withDeprecatedFields } from "../../deprecated.ts";
 import { controlled } from "../../embedded/controls/http/controlled.ts";
 import { adminUrlOf } from "../../node/admin-url.ts";
 import { ChronikNode } from "../../node/chronik-node.ts";
@@ -109,7 +108,7 @@ export async function start(flags: StartFlags): Promise<void> {
     const ready = { ...ports, adminUrl: adminUrlOf(config, ports.admin) };
     notifyParent({ kind: "ready", ...ready });
     if (flags.print !== undefined) {
-      const line = JSON.stringify(withDeprecatedFields({ ...ready, dataDir: config.dataDir, pid: process.pid }));
+      const line = JSON.stringify({ ...ready, dataDir: config.dataDir, pid: process.pid });
       new DescriptorSink({ fd: nonBlocking(process.stdout) }).write(`${line}\n`);
     }
   } catch (error) {

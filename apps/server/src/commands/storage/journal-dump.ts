@@ -3,7 +3,6 @@ import { kafkaBatchFraming } from "@chronik/broker";
 import { type Output, printOutcome } from "@chronik/cli";
 import { inspectJournal, inspectWal, type JournalReport, type StoredWal } from "@chronik/wal/inspect";
 import { nodeDisk } from "@chronik/wal/node";
-import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation, type JournalRole } from "./directories.ts";
 import { endText, frameMeanings } from "./journal-text.ts";
 import { unlessRemoved } from "./unless-removed.ts";
@@ -37,10 +36,12 @@ function dumpJournal(journal: JournalLocation, flags: JournalDumpFlags, output: 
   const wal = storedWal(journal);
   const meaningOf = frameMeanings(role, wal);
   const print = (text: string | string[], value: object) => printOutcome(output, flags, text, value);
-  print(
-    [`Dumping ${directory} (${role})`, ...(wal ? [`Recovery starts at sequence ${wal.replayFrom}`] : [])],
-    withDeprecatedFields({ kind: "journal", directory, role, replayFrom: wal?.replayFrom ?? null }),
-  );
+  print([`Dumping ${directory} (${role})`, ...(wal ? [`Recovery starts at sequence ${wal.replayFrom}`] : [])], {
+    kind: "journal",
+    directory,
+    role,
+    replayFrom: wal?.replayFrom ?? null,
+  });
   const report = inspectJournal(
     { disk: nodeDisk, directory },
     {
@@ -67,7 +68,7 @@ function dumpJournal(journal: JournalLocation, flags: JournalDumpFlags, output: 
   }
   const { end, damage, groups, frames, lastSequence } = report;
   const summary = { kind: "end", directory, groups, frames, lastSequence, end, corruption: corruptionData(damage) };
-  print(endText(report), withDeprecatedFields(summary));
+  print(endText(report), summary);
   return report;
 }
 

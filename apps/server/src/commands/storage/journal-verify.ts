@@ -1,7 +1,6 @@
 import { type Output, printOutcome } from "@chronik/cli";
 import { inspectJournal, type JournalReport } from "@chronik/wal/inspect";
 import { nodeDisk } from "@chronik/wal/node";
-import { withDeprecatedFields } from "../../deprecated.ts";
 import { findJournals, type JournalLocation } from "./directories.ts";
 import { corruptionData, type JournalDumpFlags, roleOf, storedWal } from "./journal-dump.ts";
 import { endText, frameMeanings } from "./journal-text.ts";
@@ -91,5 +90,5 @@ function dataOf(
   const { groups, frames, lastSequence, end, damage } = report;
   const counts = { groups, frames, lastSequence, end };
   const corruption = { corruption: corruptionData(damage), obsoleteCorruption: corruptionData(obsoleteCorruption) };
-  return withDeprecatedFields({ kind: "journal", directory, role, ...counts, ...corruption, unreadable });
+  return { kind: "journal", directory, role, ...counts, ...corruption, unreadable };
 }

@@ -3,7 +3,6 @@ import { type Output, printOutcome } from "@chronik/cli";
 import type { LogFinding, SegmentReport } from "@chronik/wal/inspect";
 import { type BatchReport, inspectLog, type LogReport, type LogVisitor, type StoredWal } from "@chronik/wal/inspect";
 import { nodeDisk } from "@chronik/wal/node";
-import { withDeprecatedFields } from "../../deprecated.ts";
 import { batchData, batchLine, headerOf, recordData, recordLine, recordsOf } from "./batch-text.ts";
 import { findLogs, type LogLocation } from "./directories.ts";
 import { scanUntilStable } from "./scan-until-stable.ts";
@@ -78,7 +77,7 @@ export function findingLine({ severity, file, position, reason }: LogFinding): s
 
 function printLogHeader({ name, directory, stored }: LogLocation, { json }: LogDumpFlags, output: Output): void {
   if (json) {
-    const header = withDeprecatedFields({ kind: "log", partition: name, directory });
+    const header = { kind: "log", partition: name, directory };
     if (!stored) return output.json(header);
     const { topicId, logStartOffset, logEndOffset, vouched, fault } = stored;
     const offsets = { logStartOffset, logEndOffset, checkpointedEndOffset: vouched.endOffset };

@@ -15,7 +15,6 @@ import { nodeDisk } from "@chronik/wal/node";
 import { backUpTruncatedData, planTruncation, type TruncationPlan, truncateLog } from "@chronik/wal/repair";
 import type { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { lockJournal } from "../../data-dir/journal-dir.ts";
-import { withDeprecatedFields } from "../../deprecated.ts";
 import { dropCorrupt, INTERNAL_RISKS } from "./log-drop.ts";
 import { listRetained, restoreLog } from "./log-restore.ts";
 import { findTruncatedTransactions, printTransactions, saveResults } from "./log-transactions.ts";
@@ -75,7 +74,7 @@ export async function repairLog(argument: string, flags: LogRepairFlags, output:
       flags,
       flags.json ? SILENT : output,
     );
-    if (flags.json) output.json(withDeprecatedFields(repairObject(flags.partition, result, plan)));
+    if (flags.json) output.json(repairObject(flags.partition, result, plan));
     return 0;
   } finally {
     await journalLock?.release();

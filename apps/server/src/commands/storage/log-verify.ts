@@ -1,7 +1,6 @@
 import type { Output } from "@chronik/cli";
 import { counted } from "@chronik/common";
 import type { LogFinding, LogReport } from "@chronik/wal/inspect";
-import { withDeprecatedFields } from "../../deprecated.ts";
 import { findLogs, type LogLocation, type LogLocations } from "./directories.ts";
 import { findingLine, printCorruption, scanLog } from "./log-dump.ts";
 import { scanUntilStable } from "./scan-until-stable.ts";
@@ -82,7 +81,7 @@ function printText({ log, report, findings }: Verified, output: Output): void {
 function printJson({ log, report, findings }: Verified, output: Output): void {
   const { name, directory, stored } = log;
   const fault = stored?.fault ?? null;
-  output.json(withDeprecatedFields({ kind: "log", partition: name, directory, ...report, fault, findings }));
+  output.json({ kind: "log", partition: name, directory, ...report, fault, findings });
 }
 
 function summary({ wal }: LogLocations, logs: readonly Verified[]): string {

@@ -210,7 +210,7 @@ describe("journal dump", () => {
       sequence: 2,
       meaning: { partition: "orders-0", kind: "create", startOffset: 0 },
     });
-    expect(output.objects.at(-1)).toMatchObject({ kind: "end", end: { kind: "closed" }, damage: null });
+    expect(output.objects.at(-1)).toMatchObject({ kind: "end", end: { kind: "closed" }, corruption: null });
   });
 
   it("rejects a directory without a journal", () => {
@@ -241,7 +241,7 @@ describe("journal verify", () => {
   it("prints JSON", async () => {
     data.rot(data.journal("raft"), 512 + 60);
     expect(await verifyJournal(data.path, { raft: true, json: true })).toBe(1);
-    expect(output.objects).toMatchObject([{ kind: "journal", role: "raft", damage: { position: 512 } }]);
+    expect(output.objects).toMatchObject([{ kind: "journal", role: "raft", corruption: { position: 512 } }]);
   });
 
   it("finds frames with an unknown format", async () => {
@@ -401,9 +401,9 @@ describe("log repair", () => {
     await repair({ json: true, yes: true });
     const log = { partition: "orders-0", logStartOffset: 0, logEndOffset: 10, isEndLost: false };
     expect(output.objects).toEqual([
-      { ...log, result: "sound", truncateOffset: 10, cutOffset: 10, lostOffsets: 0, lostBytes: 0 },
-      { ...log, result: "wouldCut", truncateOffset: 3, cutOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
-      { ...log, result: "cut", truncateOffset: 3, cutOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
+      { ...log, result: "sound", truncateOffset: 10, lostOffsets: 0, lostBytes: 0 },
+      { ...log, result: "wouldCut", truncateOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
+      { ...log, result: "cut", truncateOffset: 3, lostOffsets: 7, lostBytes: expect.any(Number) },
     ]);
   });
 

@@ -1,5 +1,4 @@
 import { ISOLATION, type IsolationLevel } from "@chronik/client";
-import { DeprecatedControls } from "../deprecated.ts";
 import type {
   DecodedRecord,
   DecodeOptions,
@@ -39,11 +38,10 @@ interface Timeout {
 }
 
 /** Implements the test controls for the nodes in this process. */
-export class Controls extends DeprecatedControls implements KafkaControls {
+export class Controls implements KafkaControls {
   readonly #testbed: Testbed;
 
   constructor(testbed: Testbed) {
-    super();
     this.#testbed = testbed;
   }
 

@@ -1,4 +1,3 @@
-import { DEPRECATED_OPTIONS } from "../deprecated.ts";
 import type {
   BackupSource,
   ClusterOptions,
@@ -25,7 +24,6 @@ const START = {
   security: true,
   httpControls: true,
   schemaRegistry: true,
-  ...DEPRECATED_OPTIONS,
 } as const;
 const NODE: Names<NodeOptions> = { ...START, port: true, from: true };
 const FROM: Names<BackupSource> = { url: true, at: true, topics: true };
@@ -74,10 +72,7 @@ const OPTIONS = {
  */
 export function expectOptions(owner: keyof typeof OPTIONS, options: unknown): void {
   const known: Readonly<Record<string, true>> = OPTIONS[owner];
-  const listed = () =>
-    Object.keys(known)
-      .filter((name) => !Object.hasOwn(DEPRECATED_OPTIONS, name))
-      .join(", ");
+  const listed = () => Object.keys(known).join(", ");
   if (typeof options !== "object" || options === null || Array.isArray(options))
     throw invalid(`${owner} takes an object, with any of ${listed()}; not ${formatValue(options)}`);
   for (const name in options) {

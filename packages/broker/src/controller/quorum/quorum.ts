@@ -474,7 +474,7 @@ export class Quorum {
     const clusterInstanceId = numericInstanceId(metadata.image.clusterInstanceId);
     if (clusterInstanceId !== this.#otherCluster.clusterInstanceId) {
       this.#otherCluster.clusterInstanceId = clusterInstanceId;
-      (ports.network.setClusterInstanceId ?? ports.network.setBirth)?.call(ports.network, clusterInstanceId);
+      ports.network.setClusterInstanceId?.(clusterInstanceId);
       ports.timers.defer(() => this.#compareWithConfiguredVoters());
     }
     const { nodes } = metadata.image;

@@ -110,7 +110,7 @@ function makeDuties({ ports, options, config }: NodeContext, { services, log }: 
     bootstrapUsers: new BootstrapUsers({
       ...ports,
       hashing: ports.hashing,
-      users: options.bootstrapUsers ?? options.foundingUsers ?? [],
+      users: options.bootstrapUsers ?? [],
       metadata,
     }),
     expiredTokens: new ExpiredTokens({

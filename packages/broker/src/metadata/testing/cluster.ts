@@ -52,6 +52,7 @@ export function createTopic(overrides: Partial<CreateTopic> = {}): CreateTopic {
 export class TestCluster {
   image: MetadataImage = { ...EMPTY_IMAGE, featureLevel: FEATURE_LEVEL };
 
+  /** Applies a command, and returns its result. */
   apply(command: MetadataCommand): CommandResult {
     const before = this.image;
     const { image, result } = applyCommand(before, command, before.appliedIndex + 1, TEST_RULES);

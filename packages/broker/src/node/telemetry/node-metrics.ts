@@ -4,7 +4,7 @@ import { EMPTY_IMAGE } from "../../metadata/index.ts";
 import type { Metric, MetricSource } from "../../metrics/index.ts";
 import { RequestMeter } from "../../metrics/index.ts";
 import { volumeOf } from "../../partitions/index.ts";
-import { type PeerHandler, tryPeerHandlers } from "../../peers/index.ts";
+import type { PeerHandler } from "../../peers/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
 import type { NodeAssembly } from "../assembly.ts";
 import type { BrokerStats } from "../broker-stats.ts";
@@ -124,11 +124,6 @@ export class NodeMetrics implements MetricSource {
     const others = this.#otherNodes();
     if (others === null) done({ partitions: [], missingNodes: [self] });
     else requestDeliveryCounts(groupId, { self, view: this.#options.opened()!.share.delivery, others }, done);
-  }
-
-  /** @deprecated Pass peer requests to `BrokerNode.onPeerRequest`. */
-  asked(request: Uint8Array, respond: (bytes: Uint8Array) => void): boolean {
-    return tryPeerHandlers(this.peerHandlers, request, respond);
   }
 
   *prepare(): Iterable<void> {

@@ -11,7 +11,6 @@ import {
 } from "@chronik/kafka-protocol";
 import { allApis } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
-import { saslOf } from "../../deprecated-options.ts";
 import { delegationToken, type Metadata, type MetadataImage } from "../../metadata/index.ts";
 import type {
   ClientConnection,
@@ -316,7 +315,7 @@ export function authenticatorFor(
   endings: Pick<SaslAuthenticatorOptions, "close" | "revoke">,
 ): SaslAuthenticator | null {
   const { connection, timers, authentication: tools } = session;
-  const sasl = saslOf(connection);
+  const sasl = connection.sasl;
   if (sasl === undefined) return null;
   if (tools === undefined) throw new Error("a session on a SASL listener requires authentication services");
   return new SaslAuthenticator({ ...tools, ...endings, connection, sasl, timers });

@@ -8,7 +8,6 @@ import {
   optional,
   unchecked,
 } from "../../checks.ts";
-import { saslOf } from "../../deprecated-options.ts";
 import type { ClientConnection, SaslProvider } from "../../ports.ts";
 
 const sasl = members<SaslProvider>({
@@ -28,7 +27,6 @@ const checkMembers = members<ClientConnection>({
   isOwn: optional(checkBoolean),
   zeroCopy: optional(checkBoolean),
   sasl: optional(sasl),
-  signIn: optional(sasl),
   authenticated: optional(checkFunction),
   takenBytes: unchecked,
   pause: checkFunction,
@@ -41,7 +39,7 @@ const checkMembers = members<ClientConnection>({
 /** @throws TypeError if a member is invalid, or a SASL provider is under a name that would leave it unused. */
 export function checkConnection(connection: ClientConnection): void {
   checkMembers(connection, "connection");
-  if (saslOf(connection) !== undefined) return;
+  if (connection.sasl !== undefined) return;
   for (const [key, { value }] of Object.entries(
     Object.getOwnPropertyDescriptors(connection) as PropertyDescriptorMap,
   )) {

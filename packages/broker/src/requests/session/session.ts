@@ -11,7 +11,6 @@ import {
 import type { BufferOwner, Buffers, TimerHandle } from "@chronik/wal";
 import { rethrowViolation } from "@chronik/wal/internal";
 import { checkBytes } from "../../checks.ts";
-import { saslOf } from "../../deprecated-options.ts";
 import type { RequestMeter } from "../../metrics/index.ts";
 import { isFetchApi } from "../../metrics/index.ts";
 import type {
@@ -136,7 +135,7 @@ export class Session implements ClientSession {
     this.#options = options;
     this.#frames = new FrameReader(options.requestBytesMax, options.allocate, options.buffers);
     this.#nodeMemory = options.memory ?? new SessionMemory({ timers: options.timers });
-    if (saslOf(options.connection) !== undefined) {
+    if (options.connection.sasl !== undefined) {
       this.#unauthenticated = { requestCount: 0, close: (reason) => this.#close(reason, true) };
     }
     this.#memory = this.#unauthenticated === null ? this.#nodeMemory : this.#nodeMemory.unauthenticated;
@@ -370,7 +369,6 @@ export class Session implements ClientSession {
       isOwn,
       connection: this.#lifecycle,
       responseMemory: this.#reader,
-      room: this.#reader,
       close: (reason) => this.#close(reason),
     };
   }

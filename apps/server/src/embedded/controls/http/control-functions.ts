@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { clientSettingsOf } from "../../client-settings.ts";
-import { DEPRECATED_ROUTES } from "../../deprecated.ts";
 import type { DecodedRecord, TopicOptions } from "../../types.ts";
 import { invalid } from "../control-error.ts";
 import { Controls } from "../controls.ts";
@@ -118,7 +117,6 @@ export function controlFunctions(testbed: Testbed, nodeId: number): ReadonlyMap<
     ["schemaRegistryUrl", validated({}, () => testbed.nodes.registry?.url ?? "")],
     ["clientSettings", validated({}, () => clientSettingsOf(testbed.nodes.addresses, testbed.security))],
   ]);
-  for (const [alias, name] of DEPRECATED_ROUTES) functions.set(alias, functions.get(name)!);
   return functions;
 }
 

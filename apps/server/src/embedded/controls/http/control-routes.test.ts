@@ -65,15 +65,12 @@ test("exposes the in-process controls over HTTP", async () => {
   expect(await call("resume")).toEqual([200, null]);
 });
 
-test.each(["dropNextResponse", "loseNextAnswer"])(
-  "/test/%s applies a request and drops its response",
-  async (route) => {
-    expect(await call(route, { api: "CreateTopics" })).toEqual([200, null]);
-    const request = { topics: [{ name: route, numPartitions: 1, replicationFactor: 1 }], timeoutMs: 5000 };
-    await expect(client.ask(createTopics, request)).rejects.toThrow();
-    expect((await client.ask(createTopics, request)).topics[0]!.errorCode).toBe(errorCodes.TOPIC_ALREADY_EXISTS);
-  },
-);
+test("/test/dropNextResponse applies a request and drops its response", async () => {
+  expect(await call("dropNextResponse", { api: "CreateTopics" })).toEqual([200, null]);
+  const request = { topics: [{ name: "dropped", numPartitions: 1, replicationFactor: 1 }], timeoutMs: 5000 };
+  await expect(client.ask(createTopics, request)).rejects.toThrow();
+  expect((await client.ask(createTopics, request)).topics[0]!.errorCode).toBe(errorCodes.TOPIC_ALREADY_EXISTS);
+});
 
 test("reports errors in one sentence", async () => {
   expect(await call("records", { topic: "oders" })).toEqual([409, { error: "there is no topic oders" }]);

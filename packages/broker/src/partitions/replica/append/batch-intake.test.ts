@@ -111,21 +111,12 @@ describe("BatchIntake", () => {
     expect(completed.at(-1)).toBe("later true");
   });
 
-  it("accepts a log that has pays instead of isWorthwhile", () => {
-    const { intake } = rig();
-    const ahead: Omit<AppendAhead, "isWorthwhile"> = { pays: (sizeBytes) => sizeBytes > 1000, verify() {}, write() {} };
-    const target = partition(ahead as AppendAhead);
-    expect(intake.awaitsVerification(target, batch(10).bytes)).toBe(false);
-    expect(intake.awaitsVerification(target, batch(2000).bytes)).toBe(true);
-  });
-
   it("verifies and writes ahead large batches one at a time, and keeps the order", () => {
     const { intake } = rig();
     const steps: string[] = [];
     const ends: (() => void)[] = [];
     const large = partition({
       isWorthwhile: (sizeBytes) => sizeBytes > 1000,
-      pays: (sizeBytes) => sizeBytes > 1000,
       verify: (bytes, done) => ends.push(() => done(bytes.length < 6000)),
       write: (_batch, done) => ends.push(done),
     });

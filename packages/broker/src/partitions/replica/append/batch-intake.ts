@@ -7,7 +7,6 @@ import {
   type RecordsReport,
 } from "@chronik/kafka-protocol";
 import { RecordsCheck } from "@chronik/kafka-protocol/internal";
-import { isWorthPreparing } from "../../../deprecated-options.ts";
 import type { BrokerPorts } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
 import { OrderedWork } from "./ordered-work.ts";
@@ -157,7 +156,7 @@ export class BatchIntake {
   /** Whether the batch is large enough to be verified and written incrementally. */
   #isLarge(partition: Partition, sizeBytes: number): boolean {
     const { ahead } = partition.replica.log;
-    return isWorthPreparing(ahead, sizeBytes) && sizeBytes <= this.limitsOf(partition).maxMessageBytes;
+    return ahead?.isWorthwhile(sizeBytes) === true && sizeBytes <= this.limitsOf(partition).maxMessageBytes;
   }
 
   #hasTimeFor({ recordsCount }: BatchHeader): boolean {

@@ -1,6 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Buffers, PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
-import { isWorthPreparing } from "../../../deprecated-options.ts";
 import { OrderedWork } from "./ordered-work.ts";
 
 /**
@@ -45,7 +44,7 @@ export class LargeArrivals {
   }
 
   #isLarge(message: ReplicationMessage): boolean {
-    return message.kind === "batches" && isWorthPreparing(this.#logOf(message)?.ahead, message.payload.byteLength);
+    return message.kind === "batches" && this.#logOf(message)?.ahead?.isWorthwhile(message.payload.byteLength) === true;
   }
 
   /** Best effort: the log itself verifies anything that was not verified here. */

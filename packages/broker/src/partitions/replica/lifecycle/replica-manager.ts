@@ -40,7 +40,7 @@ const REPLICAS_PER_TURN = 100;
 
 /**
  * Manages all replicas on this node: turns the difference between two metadata images into logs created and deleted,
- * and partitions led and followed. {@link ReplicationRouter} carries their replication traffic.
+ * and partitions led and followed. `ReplicationRouter` carries their replication traffic.
  *
  * Invariants:
  * - Nothing is led or followed before {@link start} or after {@link stop}. Images from before the node's own
@@ -202,11 +202,13 @@ export class ReplicaManager {
     this.#work.runNow();
   }
 
+  /** Returns this node's replica of a partition, if it has one. */
   partition(topicId: string, partition: number): Partition | undefined {
     const found = this.#partitions.get({ topicId, partition });
     return found?.config.isDeleted ? undefined : found;
   }
 
+  /** Returns this node's replicas. */
   all(): readonly Partition[] {
     const all = this.#partitions.list();
     return all.some(({ config }) => config.isDeleted) ? all.filter(({ config }) => !config.isDeleted) : all;
