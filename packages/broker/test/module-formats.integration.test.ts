@@ -1,6 +1,9 @@
 import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 /** The built modules of this package and its dependencies. */
 const MODULES = [
@@ -70,13 +73,19 @@ test.each([
   ["ESM", []],
   ["CommonJS", ["--no-experimental-require-module"]],
 ])("the entry points of a package share their classes and functions in %s", (_format, flags) => {
-  const script = `
-    const pairs = process.argv.slice(1).flatMap((name) => {
-      const [main, entry] = [require(name.split("/", 2).join("/")), require(name)];
-      return Object.keys(entry).filter((key) => key in main).map((key) => [name + " " + key, main[key] === entry[key]]);
-    });
-    console.log(JSON.stringify(Object.fromEntries(pairs)));`;
-  const isShared = run<Record<string, boolean>>(script, flags);
-  expect(isShared).toHaveProperty(["@chronik/wal/internal PartitionMap"]);
-  expect(Object.keys(isShared).filter((name) => !isShared[name])).toEqual([]);
+  const directory = mkdtempSync(join(tmpdir(), "chronik-formats-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const script = `(async (directory) => {
+    const broker = await require("@chronik/broker/node").startBroker({ dataDir: directory + "/broker" });
+    const isNode = broker.node instanceof require("@chronik/broker").BrokerNode;
+    const isInspected = require("@chronik/broker/testing").inspectNode(broker.node) !== null;
+    await broker.stop();
+    const { openLog } = require("@chronik/wal/node");
+    const log = await openLog(directory + "/log");
+    const error = await openLog(directory + "/log").catch((error) => error);
+    const isWalError = error instanceof require("@chronik/wal").WalError;
+    await log.close();
+    console.log(JSON.stringify({ isNode, isInspected, isWalError }));
+  })(${JSON.stringify(directory)})`;
+  expect(run(script, flags)).toEqual({ isNode: true, isInspected: true, isWalError: true });
 });

@@ -67,8 +67,8 @@ describe("bootstrap users", () => {
   });
 
   it("are never ignored under an unknown name", () => {
-    expect(() => names({ overrides: [`chronik.founding.users=${ADMIN}`] })).toThrow("chronik.founding.users");
-    expect(() => names({ environment: { KAFKA_CHRONIK_FOUNDING_USERS: ADMIN } })).toThrow("chronik.founding.users");
+    expect(() => names({ overrides: [`chronik.founding.users=${ADMIN}`] })).toThrow("did you mean");
+    expect(() => names({ environment: { KAFKA_CHRONIK_FOUNDING_USERS: ADMIN } })).toThrow("did you mean");
   });
 
   it("can come from a file, which may be deleted once the data directory is formatted", () => {

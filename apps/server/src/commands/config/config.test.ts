@@ -53,7 +53,6 @@ describe("chronik config check", () => {
     expect(found).toEqual({
       code: 1,
       valid: false,
-      isAccepted: false,
       problems: [
         expect.stringMatching(/^--topic orders:none: /),
         expect.stringMatching(/^KAFKA_NODE_ID: node.id=x must be/),

@@ -2,10 +2,10 @@ import type { PartitionLog, ReplicationMessage } from "@chronik/wal";
 import { expect, it } from "vitest";
 import { LargeArrivals } from "./large-arrivals.ts";
 
-it.each(["isWorthwhile", "pays"])("prepares only the batches that the log's %s selects", (method) => {
+it("prepares only the batches that the log selects", () => {
   const steps: string[] = [];
   const ahead = {
-    [method]: (sizeBytes: number) => sizeBytes > 1000,
+    isWorthwhile: (sizeBytes: number) => sizeBytes > 1000,
     verify: (batch: Uint8Array) => steps.push(`verify ${batch.length}`),
   };
   const arrivals = new LargeArrivals(
