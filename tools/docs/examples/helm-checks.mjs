@@ -144,6 +144,7 @@ export async function checkAuthentication(namespace) {
 
   // The state that the earlier default leaves.
   await namespace.apply({ ...NO_SASL, changeProtocolTo: "PLAINTEXT", confirmAclsOff: true });
+  await namespace.apply(NO_SASL);
   await expectKept();
   await assert.rejects(namespace.apply({ sasl: { enabled: true } }), /changeProtocolTo=SASL_PLAINTEXT/);
 

@@ -100,13 +100,13 @@ export class ClusterBootstrap {
     if (!this.isUndecided) return null;
     const { policy, evidence } = this.#options;
     const mount = "If this node had data, mount its disk or correct log.dirs, and restart it";
-    if (evidence !== null) return "this node waits to join an existing cluster";
     if (policy === "never") {
       return (
         `the data directory is empty and cluster.bootstrap.policy is never, so this node waits for an existing ` +
         `cluster. ${mount}. To start a new cluster, set the policy to all`
       );
     }
+    if (evidence !== null) return "this node waits to join an existing cluster";
     const witnesses = this.#thatResponded("evidence");
     if (witnesses.length > 0) {
       return `the data directory is empty, but a cluster exists according to the log of ${nodesText(witnesses)}. ${mount}`;
