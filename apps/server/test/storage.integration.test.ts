@@ -100,7 +100,7 @@ it("detects, reports and repairs corruption", { tags: "long" }, async () => {
   await eventually("the partition to have a leader", async () => Array.isArray(await client.consume("orders")));
   expect(await client.consume("orders")).toEqual(left);
   expect(await client.produce("orders", "new")).toBe(0);
-  expect(await client.consume("orders")).toEqual([...left, "new"]);
+  expect((await client.consumeAll("orders")).map(({ value }) => value)).toEqual([...left, "new"]);
   await stopNode(node);
 });
 

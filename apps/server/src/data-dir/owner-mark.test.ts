@@ -45,7 +45,7 @@ async function ownElsewhere(kernel = "elsewhere"): Promise<ChildProcess> {
   const module = (name: string) => JSON.stringify(new URL(name, import.meta.url).pathname);
   const script = `import { OwnerMark } from ${module("./owner-mark.ts")};
     import { ownIdentity } from ${module("./process-identity.ts")};
-    import { makeNodeDisk } from ${module("../../../../packages/wal/src/nodejs/index.ts")};
+    import { makeNodeDisk } from ${module("../../../../packages/wal/src/nodejs/internal.ts")};
     const own = ownIdentity();
     const identity = { ...own, kernel: ${JSON.stringify(kernel)} || own.kernel };
     const mark = await OwnerMark.acquire(process.argv[1], { isExclusive: false, onLost: () => {}, onWait: () => {}, identity });

@@ -159,7 +159,7 @@ describe("log repair with transactions", () => {
   const HISTORY = "dcdadcddad";
 
   function appendHistory(log: PartitionLog, emptied: number[]): void {
-    log.configure({ segmentBytesMax: 10_000 });
+    log.configure({ segmentBytesMax: 10_000, segmentAgeMsMax: Number.MAX_SAFE_INTEGER });
     for (const step of HISTORY) {
       const baseOffset = log.logEndOffset;
       const timestamp = 1_700_000_000_100;
@@ -311,7 +311,7 @@ describe("log repair with transactions", () => {
     });
     await data.withWal((wal) => {
       const log = [...wal.partitions()][0]!;
-      log.configure({ segmentBytesMax: Number.MAX_SAFE_INTEGER });
+      log.configure({ segmentBytesMax: Number.MAX_SAFE_INTEGER, segmentAgeMsMax: Number.MAX_SAFE_INTEGER });
       log.appendAsLeader(batches, () => {});
     });
     return (index: number, at: number) => data.rot(data.segment(7), position + index * batches[0]!.bytes.length + at);

@@ -152,7 +152,8 @@ describe("chronik journal reset --raft", () => {
     const configs = { "remote.storage.url": `file://${at("store")}` };
     const node = await startNode({ dataDir: at("data"), topics: tiered, configs });
     await node.produce("t", [{ value: "v" }]);
-    await node.close();
+    // The backup's thread exists only in the build.
+    await expect(node.close()).rejects.toThrow("no complete restore point");
     remove("raft");
     await expect(resetRaft()).rejects.toThrow(/nothing was changed.*tiered topics.*chronik restore/);
     await resetRaft("data", { yes: true, acceptLoss: true });
