@@ -4,6 +4,7 @@ import {
   type MetadataImage,
   registerNode,
   TestCluster,
+  TOPIC_ID,
 } from "@chronik/broker/testing";
 
 export type CommandDone = (result: CommandResult) => void;
@@ -50,8 +51,11 @@ export class MetadataHistory {
   }
 
   /** Creates a topic with one partition that has a replica on each of these nodes. */
-  createTopic(nodes: readonly number[]): void {
-    this.#change(() => this.#cluster.topicOn(...nodes));
+  createTopic(nodes: readonly number[], minInsyncReplicas: number): void {
+    const changes = [{ name: "min.insync.replicas", operation: "set" as const, value: String(minInsyncReplicas) }];
+    this.#change(() => {
+      this.#cluster.topicOn(...nodes).do({ kind: "alterTopicConfigs", topicId: TOPIC_ID, replace: false, changes });
+    });
   }
 
   register(

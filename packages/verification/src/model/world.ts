@@ -266,7 +266,7 @@ export class World {
   /** Registers three nodes and creates a partition with a replica on each. */
   #begin(): void {
     const incarnations = NODES.map((id) => this.#enroll(id, this.#newDisk(id)));
-    this.#metadata.createTopic(NODES);
+    this.#metadata.createTopic(NODES, this.#bounds.minInsyncReplicas);
     for (const [at, incarnation] of incarnations.entries()) this.#start(NODES[at]!, incarnation);
     this.#settle();
     this.#pace.begin();
