@@ -49,7 +49,6 @@ export class Cluster extends ClusterUnderTest {
   readonly #processes = new Map<number, NodeProcess>();
   readonly #clusterId = `chaos-${process.pid}`;
   readonly #security: ClusterSecurity | undefined;
-  readonly #onNodeAction: ClusterOptions["onNodeAction"];
   #chronik: Command;
   #settings: ClusterOptions["overrides"];
 
@@ -57,7 +56,6 @@ export class Cluster extends ClusterUnderTest {
     const bootstrapServers = [...ports.values()].map(({ kafka }) => `${HOST}:${kafka}`);
     super({ access: { bootstrapServers, security: security?.client }, waitMsMax: WAIT_MS_MAX, signal: options.signal });
     this.#options = options;
-    this.#onNodeAction = options.onNodeAction;
     this.#security = security;
     this.#chronik = options.chronik;
     this.#ports = ports;
@@ -118,7 +116,7 @@ export class Cluster extends ClusterUnderTest {
       const logFile = join(directory, `node-${nodeId}.log`);
       const node = new NodeProcess({ nodeId, command: this.#command(nodeId), logFile });
       this.#processes.set(nodeId, node);
-      this.#onNodeAction?.(nodeId, "started");
+      this.#options.onNodeAction?.(nodeId, "started");
       return node;
     });
     const limit = { what: `nodes ${nodeIds.join(", ")} to be ready`, timeoutMs: READY_MS_MAX };
@@ -143,19 +141,19 @@ export class Cluster extends ClusterUnderTest {
   pause(nodeId: number): void {
     this.faultMs = performance.now();
     this.#processes.get(nodeId)?.signal("SIGSTOP");
-    this.#onNodeAction?.(nodeId, "paused");
+    this.#options.onNodeAction?.(nodeId, "paused");
   }
 
   /** Resumes a node with SIGCONT. */
   resume(nodeId: number): void {
     this.#processes.get(nodeId)?.signal("SIGCONT");
-    this.#onNodeAction?.(nodeId, "resumed");
+    this.#options.onNodeAction?.(nodeId, "resumed");
   }
 
   /** Returns those of the nodes that are running, and reports the action for each. */
   #running(nodeIds: readonly number[], action: NodeAction): NodeProcess[] {
     const nodes = nodeIds.flatMap((nodeId) => this.#processes.get(nodeId) ?? []).filter((node) => node.isRunning);
-    for (const { nodeId } of nodes) this.#onNodeAction?.(nodeId, action);
+    for (const { nodeId } of nodes) this.#options.onNodeAction?.(nodeId, action);
     return nodes;
   }
 

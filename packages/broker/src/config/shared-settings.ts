@@ -81,7 +81,7 @@ export const SHARED_SETTINGS: ReadonlyMap<NodeConfigName, SharedSetting> = new M
   ],
 ]);
 
-/** Whether one node's weaker value could cost the whole cluster records. */
+/** Whether a leader's weaker value of the setting could lose records on all replicas. */
 export function decidesForAllReplicas(name: string): boolean {
   return SHARED_SETTINGS.get(name as NodeConfigName)?.safer !== undefined;
 }

@@ -81,7 +81,7 @@ function makeCoordinator(
     clock: skippingClock(clock, time),
     retentionTime: skippingTime(retentionTime, time),
     timers: time.timers,
-    expirationTimers: time?.expirationTimers ?? timers,
+    expirationTimers: time.expirationTimers,
     writing: { clock, timers },
   });
   return new GroupCoordinator({

@@ -57,7 +57,7 @@ export function peerDispatcher(handlers: readonly PeerHandler[]): (request: Uint
 }
 
 /** Passes the request to the handler of its kind. Returns false if there is none. */
-export function tryPeerHandlers(handlers: readonly PeerHandler[], request: Uint8Array, respond: Respond): boolean {
+function tryPeerHandlers(handlers: readonly PeerHandler[], request: Uint8Array, respond: Respond): boolean {
   const handler = handlers.find(({ kind }) => kind === request[0]);
   handler?.handle(request, respond);
   return handler !== undefined;

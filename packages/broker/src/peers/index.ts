@@ -1,6 +1,6 @@
 /** Requests between nodes: their table and encoding, sending, and dispatch. */
 
-export { logMalformed, type PeerHandler, peerDispatcher, peerHandler, tryPeerHandlers } from "./handlers.ts";
+export { logMalformed, type PeerHandler, peerDispatcher, peerHandler } from "./handlers.ts";
 export { decodeMessage, mapMessage, NO_BODY, peerMessage, RAW_BYTES } from "./messages.ts";
 export { sendPeerRequest } from "./send.ts";
 export { PEER_REQUESTS, type PeerRequest, peerRequest, type UnsplitPeerRequest } from "./table.ts";

@@ -1,7 +1,7 @@
 /**
  * Intercepts `fs.writeFile` for a module that saved the function before the sandbox was installed.
  *
- * It passes its arguments to the constructor of a native job, where they cannot be intercepted. But first it offers the
+ * It passes its arguments to the constructor of a native job, which cannot be intercepted. But first it offers the
  * call to the handlers of the virtual file system, which a private variable of `node:fs` holds. If the inspector cannot
  * find that variable, the job is rejected with advice, as most other saved functions are.
  */

@@ -88,7 +88,7 @@ it("the authorizer of one node protects all, until all turn it off", () => {
   expect(errors()).toEqual([0, 0, 0]);
 });
 
-it("one node's super users apply only there, so that a typo locks nobody out of the others", () => {
+it("one node's super users apply only there, so that a typo does not lock the operator out of the others", () => {
   const acls = (user: string) => ({ acls: { superUsers: new Set([user]), allowsEveryoneWithoutAcl: false } });
   const { client, restart, create } = setup(acls("User:ANONYMOUS"));
   create("t", [1, 2, 3]);

@@ -199,7 +199,7 @@ export class ReplicaInvariants {
       this.#checkStableOffset(node, replica, watched);
       if (leadingEpoch !== undefined) this.#noteLeader(leadingEpoch, replica, watched);
       else if (replica.image.leader > 0 && replica.image.leader !== node && replica.isr.includes(node)) {
-        // A replica that restarts in the ISR may be told of a leader that never answers.
+        // A replica that restarts in the ISR may learn about a leader that crashes before it responds.
         const hasJoined = watched.isr?.includes(node) === false;
         watched.shadow.hasFollowed ||= hasJoined || logEndOffset > watched.shadow.recoveredEndOffset;
       }

@@ -9,8 +9,9 @@ import { readClusterId } from "../../data-dir/meta-properties.ts";
 import { upgradeWarnings } from "./upgrade-warnings.ts";
 
 /**
- * Returns a problem if a listener has lost its authentication, and a warning for each setting that weakens the guarantees or that the cluster overrules, and for a backup that the
- * configuration turns off. The metadata in the data directory supplies the dynamic settings, the nodes and the topics.
+ * Returns a problem if a listener has lost its authentication. Returns a warning for each setting that weakens the
+ * guarantees or that the cluster overrules, and for a backup that the configuration turns off. The metadata in the data
+ * directory supplies the dynamic settings, the nodes and the topics.
  */
 export function checkAgainstMetadata(config: NodeConfig, disk: Disk): Record<"problems" | "warnings", string[]> {
   const { broker: options, nodeCount, dataDir, backup } = config;

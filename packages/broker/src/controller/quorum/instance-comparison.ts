@@ -39,7 +39,7 @@ export interface InstanceComparisonOptions {
 
 export class InstanceComparison {
   readonly #options: InstanceComparisonOptions;
-  /** The nodes that have just been asked, each with the address to ask again after the pause. */
+  /** By node, the pause after an introduction, and the address for the next one if it was requested meanwhile. */
   readonly #pauses = new Map<NodeId, { readonly timer: TimerHandle; next: Address | null }>();
   #isProposing = false;
   #isStopped = false;

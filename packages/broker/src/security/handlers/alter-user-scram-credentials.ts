@@ -55,7 +55,7 @@ export function alterUserScramCredentialsHandler(
         done(remains ? { ...result, message: plainPasswordMessage(services, first!) } : result);
       });
     };
-    const users = [...byUser([...deletions, ...upsertions])];
+    const users = [...Map.groupBy<string, Alteration>([...deletions, ...upsertions], ({ name }) => name)];
     mapThrottled(
       users,
       services,
@@ -87,16 +87,6 @@ function plainPasswordMessage({ options }: Services, { name }: Alteration): stri
     `the PLAIN password of user ${name} still works on node ${options.nodeId}; ` +
     `change or remove user_${name} in the JAAS configuration of every node`
   );
-}
-
-function byUser(alterations: readonly Alteration[]): ReadonlyMap<string, readonly Alteration[]> {
-  const users = new Map<string, Alteration[]>();
-  for (const alteration of alterations) {
-    const others = users.get(alteration.name);
-    if (others === undefined) users.set(alteration.name, [alteration]);
-    else others.push(alteration);
-  }
-  return users;
 }
 
 function isUpsertion(alteration: Alteration): alteration is Upsertion {

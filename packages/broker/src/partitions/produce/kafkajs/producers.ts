@@ -1,5 +1,5 @@
 /**
- * Hides the moves of leaders from KafkaJS, which loses records when it is told of one (ADR 69).
+ * Hides the moves of leaders from KafkaJS, which loses records if a response reports such a move (ADR 69).
  *
  * KafkaJS splits a `send` into one request per broker. If one fails, it refreshes its metadata, and sends again only
  * to the brokers that have not responded. So if the failed partition has moved to a broker that has responded,
