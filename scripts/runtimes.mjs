@@ -12,7 +12,7 @@ export const NODE_VERSIONS = ["26.0.0", "26.15.1"];
 /** The Node.js for Windows that runs under Wine. */
 export const WINE_NODE_VERSION = "26.15.0";
 export const BUN_VERSION = "1.5.0";
-export const DENO_VERSION = "2.9.10";
+export const DENO_VERSION = "2.9.11";
 export const NPM_VERSION = "12.2.3";
 
 const CACHE = join(root, "node_modules/.cache/runtimes");
