@@ -5,15 +5,13 @@ import { Scope, wait } from "@chronik/wal/internal";
  * canceled, and the components are stopped in the order in which they were added.
  */
 export class Lifetime extends Scope {
-  #hasEnded = false;
-
   /**
    * Starts each component that has a `start` method, and stops all of them when the lifetime ends. After the end, it
    * starts nothing: a callback may arrive when the node is no longer the controller.
    */
   keep(...components: readonly { start?(): void; stop(): void }[]): void {
     for (const component of components) {
-      if (this.#hasEnded) return;
+      if (this.isClosed) return;
       this.onEnd(() => component.stop());
       component.start?.();
     }
@@ -21,13 +19,8 @@ export class Lifetime extends Scope {
 
   /** Calls `stop` when the lifetime ends, or at once if it has ended. */
   onEnd(stop: () => void): void {
-    if (this.#hasEnded) return stop();
+    if (this.isClosed) return stop();
     // The step never completes, so the scope cancels it.
     this.run(wait(() => stop));
-  }
-
-  override close(): void {
-    this.#hasEnded = true;
-    super.close();
   }
 }

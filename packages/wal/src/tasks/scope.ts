@@ -1,5 +1,5 @@
 import { rethrowViolation } from "../errors.ts";
-import type { Pacer, Step, Task, TaskContext, TaskTimers } from "./task.ts";
+import { type Pacer, type Step, type Task, type TaskContext, type TaskTimers, wait } from "./task.ts";
 
 export interface ScopeOptions {
   /** Schedules the operations that tasks wrap in `paced`. By default, they start at once. */
@@ -22,12 +22,33 @@ export class Scope implements TaskContext {
   readonly #options: ScopeOptions;
   /** The tasks that wait, each with the return value of its step. */
   readonly #waiting = new Map<Task<unknown>, unknown>();
+  #parent: Scope | null = null;
+  /** Removes this scope from its parent. */
+  #detach: (() => void) | null = null;
   #isClosed = false;
 
   constructor(timers: TaskTimers, options: ScopeOptions = {}) {
     this.timers = timers;
     this.pacer = options.pacer;
     this.#options = options;
+  }
+
+  /** True from the moment at which this scope or its parent begins to close. */
+  get isClosed(): boolean {
+    return this.#isClosed || this.#parent?.isClosed === true;
+  }
+
+  /** Returns a scope with the same options that closes with this one, and that can also be closed earlier. */
+  child(): Scope {
+    const child = new Scope(this.timers, this.#options);
+    child.#parent = this;
+    this.run(
+      wait((done) => {
+        child.#detach = done;
+        return () => child.close();
+      }),
+    );
+    return child;
   }
 
   /** Calls `done` with the task's result, possibly synchronously, unless it throws or the scope is closed first. */
@@ -39,7 +60,7 @@ export class Scope implements TaskContext {
   runCatching<Value>(task: Task<Value>, done: (result: Value | Error) => void): void {
     this.#drive(task, done, (error) => {
       rethrowViolation(error);
-      if (error instanceof Error && !this.#isClosed) done(error);
+      if (error instanceof Error && !this.isClosed) done(error);
       else this.report(error);
     });
   }
@@ -57,6 +78,7 @@ export class Scope implements TaskContext {
    */
   close(): void {
     this.#isClosed = true;
+    this.#detach?.();
     const errors: unknown[] = [];
     for (const [task, cancel] of this.#waiting) {
       this.#waiting.delete(task);
@@ -73,19 +95,19 @@ export class Scope implements TaskContext {
   #drive<Value>(task: Task<Value>, done: (value: Value) => void, fail: (error: unknown) => void): void {
     // A loop, so that steps that complete synchronously do not grow the stack.
     const advance = (first: unknown): void => {
-      for (let input = first; !this.#isClosed;) {
+      for (let input = first; !this.isClosed;) {
         let next: IteratorResult<Step<unknown>, Value>;
         try {
           next = input instanceof Error ? task.throw(input) : task.next(input);
         } catch (error) {
           return fail(error);
         }
-        if (this.#isClosed) break;
+        if (this.isClosed) break;
         if (next.done) return done(next.value);
         const immediate = this.#start(task, next.value, advance);
         if (immediate === null) return;
         input = immediate.result;
-        if (!this.#isClosed) this.#options.beforeResume?.();
+        if (!this.isClosed) this.#options.beforeResume?.();
       }
       this.#suspend(task, undefined);
     };
@@ -101,7 +123,7 @@ export class Scope implements TaskContext {
       cancel = step((result) => {
         if (outcome !== null) return;
         outcome = { result };
-        if (!isWaiting || this.#isClosed) return;
+        if (!isWaiting || this.isClosed) return;
         this.#waiting.delete(task);
         this.#options.beforeResume?.();
         resume(result);
@@ -121,6 +143,6 @@ export class Scope implements TaskContext {
   /** Registers a waiting task. Cancels it at once if the scope was closed while the task was executing. */
   #suspend(task: Task<unknown>, cancel: unknown): void {
     this.#waiting.set(task, cancel);
-    if (this.#isClosed) this.close();
+    if (this.isClosed) this.close();
   }
 }

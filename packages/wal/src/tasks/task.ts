@@ -33,9 +33,10 @@ export function* wait<Value = void>(step: Step<Value>): Task<Value> {
   return (yield step as Step<unknown>) as Value;
 }
 
-export function sleep(delayMs: number): Task {
-  return wait((done, { timers }) => {
-    const timer = timers.set(delayMs, () => done());
+/** @param timers Default: those of the scope. */
+export function sleep(delayMs: number, timers?: Timers): Task {
+  return wait((done, scope) => {
+    const timer = (timers ?? scope.timers).set(delayMs, () => done());
     return () => timer.cancel();
   });
 }
