@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
-import { baseConfig } from "./vitest.base.ts";
+import { baseConfig } from "./config/vitest.base.ts";
 
 /**
  * The unit tests of all packages, or of the one in the current directory. They form one project, so that each module is

@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
-import { moduleCache, reporters } from "./vitest.base.ts";
+import { moduleCache, reporters } from "./config/vitest.base.ts";
 
 /** The integration tests of all packages. Run `npm run build` first. */
 export default defineConfig({

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { run } from "../scripts/bootstrap.mjs";
+import { run } from "../scripts/bootstrap.ts";
 import { DIST, SITE } from "./src/paths.mjs";
 import { SiteError } from "./src/site-error.mjs";
 

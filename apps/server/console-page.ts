@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { licenses } from "../../tsup.licenses.ts";
+import { licenses } from "../../config/tsup.licenses.ts";
 
 const PAGE = "../../packages/console/src/page";
 

@@ -1,5 +1,5 @@
 import { build, type Plugin } from "esbuild";
-import { licenses } from "../../tsup.licenses.ts";
+import { licenses } from "../../config/tsup.licenses.ts";
 
 const FILE = "schema-serde.cjs";
 const NAMESPACE = "lazy-serde";

@@ -1,5 +1,5 @@
 import type { ViteUserConfig } from "vitest/config";
-import { baseConfig, integrationOptions } from "../../vitest.base.ts";
+import { baseConfig, integrationOptions } from "../../config/vitest.base.ts";
 
 /**
  * Tests that run the built CLI as child processes. Several files run in parallel, because they mostly wait for

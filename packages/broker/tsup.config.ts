@@ -1,7 +1,7 @@
 import { defineConfig } from "tsup";
-import { libraryOptions } from "../../tsup.base.ts";
-import { inlineDecoders } from "../../tsup.codecs.ts";
-import { licenses } from "../../tsup.licenses.ts";
+import { libraryOptions } from "../../config/tsup.base.ts";
+import { inlineDecoders } from "../../config/tsup.codecs.ts";
+import { licenses } from "../../config/tsup.licenses.ts";
 
 export default defineConfig({
   ...libraryOptions,

@@ -1,5 +1,5 @@
 import type { ViteUserConfig } from "vitest/config";
-import { integrationOptions } from "../../vitest.base.ts";
+import { integrationOptions } from "../../config/vitest.base.ts";
 
 /** Tests of what is built. */
 const config: ViteUserConfig = { test: integrationOptions(import.meta.dirname) };

@@ -1,5 +1,5 @@
 import { defineConfig } from "tsup";
-import { baseOptions } from "../../tsup.base.ts";
+import { baseOptions } from "../../config/tsup.base.ts";
 
 export default defineConfig({
   ...baseOptions,

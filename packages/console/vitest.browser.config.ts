@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
-import { baseConfig } from "../../vitest.base.ts";
+import { baseConfig } from "../../config/vitest.base.ts";
 
 /** Tests in a real browser: `npm run verify console`. */
 export default defineConfig({

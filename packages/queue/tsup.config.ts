@@ -1,9 +1,9 @@
 import { join, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 import { defineConfig } from "tsup";
-import { libraryOptions } from "../../tsup.base.ts";
-import { inlineDecoders } from "../../tsup.codecs.ts";
-import { licenses } from "../../tsup.licenses.ts";
+import { libraryOptions } from "../../config/tsup.base.ts";
+import { inlineDecoders } from "../../config/tsup.codecs.ts";
+import { licenses } from "../../config/tsup.licenses.ts";
 
 /** The only files that may be bundled. Tree shaking must remove the readers of TLS stores and their libraries. */
 const BUNDLED = [

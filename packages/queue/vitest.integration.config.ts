@@ -1,5 +1,5 @@
 import type { ViteUserConfig } from "vitest/config";
-import { integrationOptions } from "../../vitest.base.ts";
+import { integrationOptions } from "../../config/vitest.base.ts";
 
 /** Runs the built package against the built server. */
 const config: ViteUserConfig = {

@@ -1,4 +1,4 @@
 import { defineConfig } from "tsup";
-import { libraryOptions } from "../../tsup.base.ts";
+import { libraryOptions } from "../../config/tsup.base.ts";
 
 export default defineConfig({ ...libraryOptions, entry: ["src/index.ts", "src/testing/index.ts"] });

@@ -6,9 +6,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { join } from "node:path";
 import type { Plugin } from "esbuild";
 import { defineConfig } from "tsup";
-import { baseOptions, tsc } from "../../tsup.base.ts";
-import { inlineDecoders } from "../../tsup.codecs.ts";
-import { licenses } from "../../tsup.licenses.ts";
+import { baseOptions, tsc } from "../../config/tsup.base.ts";
+import { inlineDecoders } from "../../config/tsup.codecs.ts";
+import { licenses } from "../../config/tsup.licenses.ts";
 
 /** Chronik's own test code. The simulated disk needs testkit's random number generator, as in `@chronik/wal`. */
 const TEST_CODE = [

@@ -1,5 +1,5 @@
 import { defineConfig } from "tsup";
-import { libraryOptions } from "../../tsup.base.ts";
+import { libraryOptions } from "../../config/tsup.base.ts";
 
 export default defineConfig({
   ...libraryOptions,

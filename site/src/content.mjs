@@ -1,9 +1,9 @@
 // Finds what the site contains: the manual, the pages of the published packages, and everything that they link to.
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, posix, relative } from "node:path";
-import { root } from "../../scripts/bootstrap.mjs";
+import { root } from "../../scripts/bootstrap.ts";
 import { git } from "../../tools/release/git.mjs";
-import { publicPackages } from "../../tools/release/public-packages.mjs";
+import { publicPackages } from "../../tools/release/public-packages.ts";
 import { resolveLink } from "./addresses.mjs";
 import { linksIn, parse } from "./github-markdown.mjs";
 import { HOME, read } from "./paths.mjs";

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, watchFile } from "node:fs";
 import { join } from "node:path";
 import { preview } from "vite";
 import { createServer } from "vitepress";
-import { root } from "../../scripts/bootstrap.mjs";
+import { root } from "../../scripts/bootstrap.ts";
 import { collectContent } from "./content.mjs";
 import { SITE, STAGE } from "./paths.mjs";
 import { SiteError } from "./site-error.mjs";

@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { create as createArchive } from "tar";
-import { root } from "../../scripts/bootstrap.mjs";
+import { root } from "../../scripts/bootstrap.ts";
 import { downloadAddress, pageAddress } from "./addresses.mjs";
 import { archiveAddress, filePage, listing } from "./file-pages.mjs";
 import { SITE, STAGE } from "./paths.mjs";

@@ -3,9 +3,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { ensureInstalled, root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
-import { findTests, mayHaveLongTests } from "../../scripts/test-files.mjs";
-import { exitWithUsageError, parseFlags } from "../command.mjs";
+import { ensureInstalled, root, run, toolEnvironment } from "../../scripts/bootstrap.ts";
+import { findTests, mayHaveLongTests } from "../../scripts/test-files.ts";
+import { exitWithUsageError, parseFlags } from "../command.ts";
 
 const HELP = `npm run verify tests -- [<part of a path>…] [--except <directory>]… [--only-long] [-t <test name pattern>]
 

@@ -5,7 +5,7 @@ import { join, relative } from "node:path";
 import { cruise } from "dependency-cruiser";
 import extractTSConfig from "dependency-cruiser/config-utl/extract-ts-config";
 import rules, { layerRules } from "../../.dependency-cruiser.mjs";
-import { root } from "../../scripts/bootstrap.mjs";
+import { root } from "../../scripts/bootstrap.ts";
 
 const MODULES_MIN = 50;
 const coreDirectories = ["kafka-protocol", "raft-core", "wal", "broker"].map((name) =>

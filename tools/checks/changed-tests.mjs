@@ -3,8 +3,8 @@
 // Turborepo supplies the hashes. It could also run one cached task per package, but each would load the broker again,
 // and the last would run alone on one core.
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
-import { root, run } from "../../scripts/bootstrap.mjs";
-import { findTests, hasModuleTag } from "../../scripts/test-files.mjs";
+import { root, run } from "../../scripts/bootstrap.ts";
+import { findTests, hasModuleTag } from "../../scripts/test-files.ts";
 
 /** Has an empty file for each hash that has passed. `npm test -- --force` deletes it. */
 const PASSED = ".turbo/passed-tests";

@@ -10,7 +10,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 
 function runLocked(work: string): Promise<unknown> {
   const program = `import { appendFileSync } from "node:fs";
-    import { withLock } from "${new URL("../../scripts/checkout-lock.mjs", import.meta.url)}";
+    import { withLock } from "${new URL("../../scripts/checkout-lock.ts", import.meta.url)}";
     withLock("lock", () => { ${work} });`;
   return promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], { cwd: directory });
 }

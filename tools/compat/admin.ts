@@ -7,7 +7,7 @@ import { findChronik } from "../../packages/chaos-cli/src/chronik-command.ts";
 import { findFreePorts } from "../../packages/chaos-cli/src/free-ports.ts";
 import { KafkaNode } from "../bench/cluster/kafka-node.ts";
 import { untilServing } from "../bench/cluster/until-serving.ts";
-import { exitWithUsageError, inTempDir, parseFlags } from "../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags } from "../command.ts";
 
 const HELP = `npm run verify clients -- admin --kafka-libs <dir>
 

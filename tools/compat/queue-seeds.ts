@@ -11,7 +11,7 @@ import {
   Worker,
 } from "../../packages/queue/src/index.ts";
 import { type ProcessContext, type RunResult, simulate } from "../../packages/simulator/src/index.ts";
-import { parseFlags, positiveInteger } from "../command.mjs";
+import { parseFlags, positiveInteger } from "../command.ts";
 
 const USAGE = `Usage: npm run verify queue -- [--seeds <n>] [--first <seed>]
 

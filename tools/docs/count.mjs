@@ -1,5 +1,5 @@
 // Prints the pages and words of the manual at a commit: `node tools/docs/count.mjs [<commit>]`.
-import { root } from "../../scripts/bootstrap.mjs";
+import { root } from "../../scripts/bootstrap.ts";
 import { git } from "../release/git.mjs";
 
 /** Marks a whole page. Pages that only contain generated lists count as written. */

@@ -2,7 +2,7 @@
 // This finds the published packages that need a new version because a private package in their bundle has changed.
 import { spawnSync } from "node:child_process";
 import { git } from "./git.mjs";
-import { allPackages, readManifest } from "./public-packages.mjs";
+import { allPackages, readManifest } from "./public-packages.ts";
 
 /** Git pathspecs of the files in a private package that may be bundled. */
 const BUNDLED_FILES = [".", ":!test/", ":!src/testing/", ":!src/*/testing/*", ":!*.test.ts", ":!*.test.tsx", ":!*.md"];

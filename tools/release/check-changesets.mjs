@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import getReleasePlan from "@changesets/get-release-plan";
-import { root } from "../../scripts/bootstrap.mjs";
+import { root } from "../../scripts/bootstrap.ts";
 import { hasFullHistory, missingReleases } from "./bundled-changes.mjs";
 
 const SERVER = "@chronik/server";

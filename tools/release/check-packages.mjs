@@ -4,9 +4,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { root, toolEnvironment } from "../../scripts/bootstrap.mjs";
+import { root, toolEnvironment } from "../../scripts/bootstrap.ts";
 import { command } from "./command.mjs";
-import { publicPackages, readManifest } from "./public-packages.mjs";
+import { publicPackages, readManifest } from "./public-packages.ts";
 
 requireSameAsServer();
 let passed = 0;

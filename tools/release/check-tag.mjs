@@ -1,6 +1,6 @@
 // Usage: node tools/release/check-tag.mjs <tag>
 // Exits with code 1 unless the tag can release the current commit. It is the first step of the release workflow.
-import { root } from "../../scripts/bootstrap.mjs";
+import { root } from "../../scripts/bootstrap.ts";
 import { checkoutProblems, tagProblems } from "./preconditions.mjs";
 
 const [tag] = process.argv.slice(2);

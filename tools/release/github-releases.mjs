@@ -2,9 +2,9 @@
 // and its git tag, so a run that fails leaves nothing that the next one cannot complete.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../scripts/bootstrap.mjs";
+import { root } from "../../scripts/bootstrap.ts";
 import { absoluteLinks } from "./absolute-links.mjs";
-import { publicPackages, readManifest } from "./public-packages.mjs";
+import { publicPackages, readManifest } from "./public-packages.ts";
 import { releasedRepository } from "./repository.mjs";
 import { pathInRepository } from "./stage.mjs";
 

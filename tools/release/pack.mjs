@@ -1,9 +1,9 @@
 // Packs every published package into packed/chronik-<name>.tgz.
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../scripts/bootstrap.mjs";
-import { packPackage } from "./pack-package.mjs";
-import { publicPackages } from "./public-packages.mjs";
+import { root } from "../../scripts/bootstrap.ts";
+import { packPackage } from "./pack-package.ts";
+import { publicPackages } from "./public-packages.ts";
 
 const destination = join(root, "packed");
 rmSync(destination, { recursive: true, force: true });

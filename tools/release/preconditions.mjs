@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { hasFullHistory, missingReleases } from "./bundled-changes.mjs";
 import { git } from "./git.mjs";
 import { pagesInstallingFromClone } from "./install-source.mjs";
-import { allPackages, readManifest } from "./public-packages.mjs";
+import { allPackages, readManifest } from "./public-packages.ts";
 
 /**
  * Returns the reasons why the checkout cannot be published.

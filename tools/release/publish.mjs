@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
+import { root, run, toolEnvironment } from "../../scripts/bootstrap.ts";
 import { checkoutProblems } from "./preconditions.mjs";
 import { confineToLoopback } from "./rehearsal/loopback.mjs";
 import { releasedRepository } from "./repository.mjs";

@@ -2,11 +2,11 @@
 // release leaves the checkout unchanged.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { root, toolEnvironment } from "../../scripts/bootstrap.mjs";
+import { root, toolEnvironment } from "../../scripts/bootstrap.ts";
 import { absoluteLinks } from "./absolute-links.mjs";
 import { command } from "./command.mjs";
 import { installingFromNpm } from "./install-source.mjs";
-import { publicPackages, readManifest } from "./public-packages.mjs";
+import { publicPackages, readManifest } from "./public-packages.ts";
 
 /** @type {(directory: string) => string} */
 export const pathInRepository = (directory) => relative(root, directory).replaceAll(sep, "/");

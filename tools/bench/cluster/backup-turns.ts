@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
-import { startMinio } from "../../minio.mjs";
+import { startMinio } from "../../minio.ts";
 import { takeTurns } from "../shared/turns.ts";
 import { prebuiltRequest, sendPrebuilt } from "./kafka/prebuilt.ts";
 import { chronik, LocalClusters } from "./local-clusters.ts";

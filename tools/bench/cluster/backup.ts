@@ -1,8 +1,8 @@
 /* Measures the cost of the backup: `npm run bench -- backup`. */
 import { tmpdir } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
-import { inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
-import { hasMinio, NO_MINIO } from "../../minio.mjs";
+import { inTempDir, parseFlags, positiveInteger } from "../../command.ts";
+import { hasMinio, NO_MINIO } from "../../minio.ts";
 import { ENVIRONMENT_TEXT, formatNumber } from "../shared/output.ts";
 import {
   type BackupLoad,

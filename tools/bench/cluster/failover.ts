@@ -1,7 +1,7 @@
 /** Measures the failover times of Chronik and Apache Kafka with the same `chronik-chaos` commands. */
 import { join } from "node:path";
 import { formatReport } from "../../../packages/chaos-cli/src/report.ts";
-import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { runChaos, startChronik, startKafka } from "../../compat/chaos/controlled-clusters.ts";
 import { kafkaVersion } from "./kafka-cluster.ts";
 

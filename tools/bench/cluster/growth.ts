@@ -5,7 +5,7 @@ import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
-import { inTempDir, parseFlags } from "../../command.mjs";
+import { inTempDir, parseFlags } from "../../command.ts";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import { ENVIRONMENT, ENVIRONMENT_TEXT } from "../shared/output.ts";
 import type { Endpoint } from "./exchange.ts";

@@ -8,7 +8,7 @@
 
 import { cpus, loadavg } from "node:os";
 import { resolve } from "node:path";
-import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import { ENVIRONMENT, ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";
 import { median, type Spread, spreadOf } from "../shared/statistics.ts";

@@ -12,7 +12,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { cpus, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { CHRONIK } from "../../built-server.ts";
-import { parseFlags } from "../../command.mjs";
+import { parseFlags } from "../../command.ts";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import { ENVIRONMENT_TEXT } from "../shared/output.ts";
 import { median } from "../shared/statistics.ts";

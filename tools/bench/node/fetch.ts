@@ -11,7 +11,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
 import { createTopics, encodeBatch, fetch, metadata, produce, verifyBatchCrc } from "@chronik/kafka-protocol";
-import { parseFlags, positiveInteger } from "../../command.mjs";
+import { parseFlags, positiveInteger } from "../../command.ts";
 import { DIRECTORY_FLAGS, OUTPUT_FLAGS } from "../shared/flags.ts";
 import { ENVIRONMENT } from "../shared/output.ts";
 import { type BenchClient, decoded, encoded } from "./bench-client.ts";

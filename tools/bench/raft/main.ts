@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { buildGo } from "../../go.ts";
 import { typeScriptCommand } from "../../raft-node/node-process.ts";
 import { ENVIRONMENT_TEXT, formatRow } from "../shared/output.ts";

@@ -8,7 +8,7 @@ import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { findFreePorts } from "../../../packages/chaos-cli/src/free-ports.ts";
 import { readProcessUsage } from "../../../packages/chaos-cli/src/process-usage.ts";
-import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { startChronikNode } from "../cluster/chronik-node.ts";
 import { OUTPUT_FLAGS } from "../shared/flags.ts";
 import { ENVIRONMENT, ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";

@@ -1,7 +1,7 @@
 /* Measures tiered storage on a slow and unreliable network: `npm run bench -- tiering`. */
 import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { ENVIRONMENT_TEXT, formatInteger } from "../shared/output.ts";
 import { type Case, type CaseOptions, formatResult, meetsTarget, type Row } from "./case.ts";
 import { downloads } from "./downloads.ts";

@@ -3,7 +3,8 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
-import { hasMinio, type Minio, NO_MINIO, startMinio } from "../../minio.mjs";
+import { hasMinio, NO_MINIO, startMinio } from "../../minio.ts";
+import type { S3Server } from "../../s3-server.ts";
 import { LocalClusters } from "../cluster/local-clusters.ts";
 import { type ProxyMode, type StoreProxy, startStoreProxy } from "../cluster/store-proxy.ts";
 import { formatInteger, formatMegabytes, formatNumber } from "../shared/output.ts";
@@ -23,7 +24,7 @@ export interface NodeOptions {
 }
 
 export interface Store {
-  readonly minio: Minio;
+  readonly minio: S3Server;
   readonly proxy: StoreProxy;
   readonly signal: AbortSignal;
   /** Returns the URL of a prefix of the bucket, through the proxy. */

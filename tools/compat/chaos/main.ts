@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Report } from "../../../packages/chaos-cli/src/report.ts";
 import type { Verdict } from "../../../packages/chaos-cli/src/verdict.ts";
 import { kafkaVersion } from "../../bench/cluster/kafka-cluster.ts";
-import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
 import { runChaos, startKafka } from "./controlled-clusters.ts";
 
 interface Case {

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { linesOf, same } from "./checks.mjs";
 import { javaWith, missingJava } from "./java.mjs";
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { works } from "./checks.mjs";
 
 const CLIENT = "franz-go";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { linesOf, matches, same } from "./checks.mjs";
 
 const COPY = join(root, "tools/compat/clients/TransactionalCopy.java");

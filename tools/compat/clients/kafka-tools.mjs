@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { linesOf, matches, same, works } from "./checks.mjs";
 import { javaWith } from "./java.mjs";
 import { checkJavaTransactions } from "./java-transactions.mjs";

@@ -2,8 +2,8 @@
 // line per check (`ok`, `FAILED` with the client's output, or `skipped` with installation advice), and exits with code
 // 1 if any failed. Leaves no process running, even after Ctrl-C.
 import { join } from "node:path";
-import { ensureInstalled, root, run } from "../../../scripts/bootstrap.mjs";
-import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
+import { ensureInstalled, root, run } from "../../../scripts/bootstrap.ts";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
 import { Checks } from "./checks.mjs";
 import { checkConnect } from "./connect.mjs";
 import { checkFranzGo } from "./franz-go.mjs";

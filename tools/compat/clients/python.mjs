@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { works } from "./checks.mjs";
 
 /** Each check is an argument for the Python script in this directory. */

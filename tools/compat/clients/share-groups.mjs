@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { linesOf, matches, same, works } from "./checks.mjs";
 import { javaWith } from "./java.mjs";
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { javaWith, missingJava } from "./java.mjs";
 
 const CLIENT = "Kafka Streams";

@@ -15,7 +15,7 @@ import { findFreePorts } from "../../../packages/chaos-cli/src/free-ports.ts";
 import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
 import { startChronikNode } from "../../bench/cluster/chronik-node.ts";
 import { KafkaNode } from "../../bench/cluster/kafka-node.ts";
-import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
 import { writeSample } from "./sample.ts";
 
 const HELP = `npm run verify clients -- import --kafka-libs <dir> [options]

@@ -1,5 +1,5 @@
 /* Sends generated sequences of requests to Chronik's schema registry and to Confluent's, and compares the responses. */
-import { exitWithUsageError, parseFlags } from "../../command.mjs";
+import { exitWithUsageError, parseFlags } from "../../command.ts";
 import { Comparison } from "./comparison.ts";
 import { API_DIFFERENCES } from "./differences.ts";
 import { connect, LocalRegistry } from "./endpoint.ts";

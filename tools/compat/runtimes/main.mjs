@@ -2,9 +2,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { delimiter, dirname, join } from "node:path";
-import { root, toolEnvironment } from "../../../scripts/bootstrap.mjs";
-import { BUN_VERSION, DENO_VERSION, installNpm, NPM_VERSION } from "../../../scripts/runtimes.mjs";
-import { exitWithUsageError, parseFlags } from "../../command.mjs";
+import { root, toolEnvironment } from "../../../scripts/bootstrap.ts";
+import { BUN_VERSION, DENO_VERSION, installNpm, NPM_VERSION } from "../../../scripts/runtimes.ts";
+import { exitWithUsageError, parseFlags } from "../../command.ts";
 import { runProgram, Steps } from "../../docs/examples/steps.mjs";
 import { bunCommand, denoCommand, OFFLINE } from "./bun-and-deno.mjs";
 
@@ -51,7 +51,7 @@ async function checkNpm() {
 
 /** @type {(command: string[]) => Promise<void>} */
 async function runJobs([program, ...args]) {
-  await runProgram(process.execPath, ["scripts/run.mjs", "build"], { cwd: root });
+  await runProgram(process.execPath, ["scripts/run.ts", "build"], { cwd: root });
   // In the queue's directory, where both packages resolve to their builds.
   const file = join(root, "packages/queue/test/runtime-check.mjs");
   const output = await runProgram(program, [...args, file], { env: { ...process.env, ...OFFLINE } });

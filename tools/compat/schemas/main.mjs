@@ -2,8 +2,8 @@
 // Prints one line per check, and exits with code 1 if any failed.
 import { deepStrictEqual } from "node:assert";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
-import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
 import { Checks, linesOf, same } from "../clients/checks.mjs";
 import { FORMATS, makeCase } from "./cases.mjs";
 import { CLIENTS } from "./clients.mjs";

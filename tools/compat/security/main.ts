@@ -5,7 +5,7 @@
  */
 import { join } from "node:path";
 import { kafkaVersion } from "../../bench/cluster/kafka-cluster.ts";
-import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
 import { type Case, makeCases, toLine } from "./cases.ts";
 import { CLIENTS, type ClientName, HOW_TO_INSTALL, runClient } from "./clients.ts";
 import { makeMaterials } from "./materials.ts";

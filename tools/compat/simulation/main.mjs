@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.mjs";
+import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.ts";
 import { Steps } from "../../docs/examples/steps.mjs";
 import { checkCommand } from "./command.mjs";
 import { checkComparison, checkCorpus } from "./corpus.mjs";

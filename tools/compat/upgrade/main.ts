@@ -1,7 +1,7 @@
 /** Tests this checkout's build against earlier releases. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { exitWithUsageError, inTempDir, parseFlags } from "../../command.mjs";
+import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
 import { Steps } from "../../docs/examples/steps.mjs";
 import { type Build, buildRelease, packCheckout } from "./builds.ts";
 import { type Check, checksOf, PARTS } from "./checks.ts";

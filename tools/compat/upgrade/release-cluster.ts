@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Cluster } from "../../../packages/chaos-cli/src/index.ts";
 import { Cluster as Client } from "../../../packages/client/src/index.ts";
-import { freePorts } from "../../docs/examples/ports.mjs";
+import { freePorts } from "../../docs/examples/ports.ts";
 import type { Build } from "./builds.ts";
 import { during, expectSame } from "./expect.ts";
 import { type Feature, type Release, supports } from "./releases.ts";

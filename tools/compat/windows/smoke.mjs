@@ -10,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import kafkajs from "kafkajs";
 import { startCluster, startNode } from "../../../apps/server/dist/index.js";
 import { nodeDisk, openLog } from "../../../packages/wal/dist/nodejs/index.js";
-import { root, run } from "../../../scripts/bootstrap.mjs";
+import { root, run } from "../../../scripts/bootstrap.ts";
 
 assert.equal(process.platform, "win32");
 process.env.KAFKAJS_NO_PARTITIONER_WARNING = "1";

@@ -1,7 +1,7 @@
 /** Lists the published packages and the exports that their pages cover. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { publicPackages, readManifest } from "../../release/public-packages.mjs";
+import { publicPackages, readManifest } from "../../release/public-packages.ts";
 
 export interface EntryPoint {
   /** The import specifier, such as `@chronik/wal/node`. */

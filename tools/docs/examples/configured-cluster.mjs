@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { freePorts } from "./ports.mjs";
+import { freePorts } from "./ports.ts";
 import { runCommand } from "./steps.mjs";
 import { Terminal } from "./terminal.mjs";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { globalEnvironment } from "./command.mjs";
 import { followPage } from "./follow.mjs";
 import { withTarballs } from "./pack.mjs";
-import { freePorts } from "./ports.mjs";
+import { freePorts } from "./ports.ts";
 
 /** Kafka, Raft and admin ports. */
 const PORTS_OF_PAGE = ["9092", "9093", "9094", "9192", "9193", "9194", "9292", "9293", "9294"];

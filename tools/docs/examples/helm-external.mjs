@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { createCertificate } from "./helm-certificates.mjs";
 import { RELEASE } from "./helm-namespace.mjs";
-import { freePorts, isFree } from "./ports.mjs";
+import { freePorts, isFree } from "./ports.ts";
 import { runProgram } from "./steps.mjs";
 
 /** @typedef {import("./helm-namespace.mjs").Namespace} Namespace */

@@ -8,7 +8,7 @@ import https from "node:https";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { CONTAINER_PORTS, Containers, PODS_MAX } from "./helm-containers.mjs";
-import { freePorts } from "./ports.mjs";
+import { freePorts } from "./ports.ts";
 import { runProgram } from "./steps.mjs";
 
 const WAIT_MS_MAX = 90_000;

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { createCertificate } from "./helm-certificates.mjs";
 import { TOKEN } from "./helm-containers.mjs";
 import { NAMESPACE, RELEASE } from "./helm-namespace.mjs";
-import { freePorts } from "./ports.mjs";
+import { freePorts } from "./ports.ts";
 import { runProgram } from "./steps.mjs";
 
 /** @typedef {import("./helm-namespace.mjs").Namespace} Namespace */

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { hasMinio, NO_MINIO, startMinio } from "../../minio.mjs";
+import { hasMinio, NO_MINIO, startMinio } from "../../minio.ts";
 import { installCommand } from "./command.mjs";
 import { createCertificate } from "./helm-certificates.mjs";
 import {
@@ -20,7 +20,7 @@ import { NAMESPACE, Namespace, RELEASE } from "./helm-namespace.mjs";
 import { checkDependency, checkOptions } from "./helm-options.mjs";
 import { Pods } from "./helm-pods.mjs";
 import { checkInitContainer, checkPreStopHook, checkTopicsJob } from "./helm-scripts.mjs";
-import { freePorts } from "./ports.mjs";
+import { freePorts } from "./ports.ts";
 
 const NO_HELM = "helm is not on the PATH; install Helm, for example the package kubernetes-helm from conda-forge";
 

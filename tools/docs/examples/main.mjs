@@ -4,8 +4,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ensureInstalled, root, run } from "../../../scripts/bootstrap.mjs";
-import { parseFlags } from "../../command.mjs";
+import { ensureInstalled, root, run } from "../../../scripts/bootstrap.ts";
+import { parseFlags } from "../../command.ts";
 import { drillBackup } from "./backup.mjs";
 import { checkDeployFiles } from "./deploy.mjs";
 import { followFirstCluster } from "./first-cluster.mjs";

@@ -1,6 +1,6 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root, toolEnvironment } from "../../../scripts/bootstrap.mjs";
+import { root, toolEnvironment } from "../../../scripts/bootstrap.ts";
 import { command } from "../../release/command.mjs";
 import { installingFromNpm } from "../../release/install-source.mjs";
 import { runCommand } from "./steps.mjs";

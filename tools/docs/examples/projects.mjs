@@ -1,7 +1,7 @@
 // Installs each project in `examples/` with npm and runs its `npm test`, then tests each client under its test runner.
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { codeBlocks } from "./markdown.mjs";
 import { installExample } from "./pack.mjs";
 import { runCommand } from "./steps.mjs";

@@ -3,7 +3,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { installingFromNpm } from "../../release/install-source.mjs";
 import { followPage } from "./follow.mjs";
-import { freePorts } from "./ports.mjs";
+import { freePorts } from "./ports.ts";
 
 /** @param {{ steps: import("./steps.mjs").Steps, directory: string, root: string }} context */
 export async function followReadme({ steps, directory, root }) {

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
-import { INSTALL_BEFORE } from "../../install-date.mjs";
+import { INSTALL_BEFORE } from "../../install-date.ts";
 
 /** Runs steps, prints each result, and counts them. */
 export class Steps {

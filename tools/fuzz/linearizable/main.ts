@@ -1,6 +1,6 @@
 /** Checks with Porcupine that `@chronik/raft-node` is linearizable on real processes under faults. */
 import { join } from "node:path";
-import { inTempDir, parseFlags, positiveInteger } from "../../command.mjs";
+import { inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { buildGo } from "../../go.ts";
 import { isLinearizable } from "./history.ts";
 import { type RunOptions, run } from "./run.ts";

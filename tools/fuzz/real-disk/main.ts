@@ -1,6 +1,6 @@
 /* Tests the write-ahead log and the server's adapters against failures on a real disk. See `--help`. */
 
-import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.mjs";
+import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.ts";
 import { failingSync } from "./failing-sync.ts";
 import { fullDisk } from "./full-disk.ts";
 import { killLoop } from "./kill-loop.ts";

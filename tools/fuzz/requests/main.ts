@@ -1,6 +1,6 @@
 /* A protocol fuzzer. See `--help`. */
 
-import { exitWithUsageError, parseFlags } from "../../command.mjs";
+import { exitWithUsageError, parseFlags } from "../../command.ts";
 import { runSeed } from "./run.ts";
 
 const HELP = `Start a node on a free port of 127.0.0.1 and send it unusual and malformed requests for every API version.

@@ -1,8 +1,8 @@
 // Compiles and runs the Testcontainers recipes of the manual.
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
-import { inTempDir, parseFlags } from "../../command.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
+import { inTempDir, parseFlags } from "../../command.ts";
 import { codeBlocks } from "../../docs/examples/markdown.mjs";
 import { runCommand, Steps } from "../../docs/examples/steps.mjs";
 

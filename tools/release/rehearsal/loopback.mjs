@@ -1,7 +1,7 @@
 // Keeps a rehearsal away from real registries.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { publicPackages, readManifest } from "../public-packages.mjs";
+import { publicPackages, readManifest } from "../public-packages.ts";
 
 /** npm's settings, proxies, tokens, and the variables that turn on provenance and tags. */
 const DROPPED = /^(?:npm_config_|npm_.*token$|node_auth_token$|github_|actions_)|_proxy$/i;

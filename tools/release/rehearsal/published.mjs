@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
 import { git } from "../git.mjs";
 import { installingFromNpm } from "../install-source.mjs";
-import { readManifest } from "../public-packages.mjs";
+import { readManifest } from "../public-packages.ts";
 import { pathInRepository } from "../stage.mjs";
 
 /**

@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.mjs";
-import { INSTALL_BEFORE } from "../../install-date.mjs";
+import { root } from "../../../scripts/bootstrap.ts";
+import { INSTALL_BEFORE } from "../../install-date.ts";
 import { command } from "../command.mjs";
 
 const VERDACCIO = "6.10.4";

@@ -82,11 +82,11 @@ export class Commands {
   }
 
   #hasCheck(name: string): boolean {
-    return new RegExp(`^  "?${name}"?: "`, "m").test(this.#read("scripts/run.mjs"));
+    return new RegExp(`^  "?${name}"?: "`, "m").test(this.#read("scripts/run.ts"));
   }
 
   #benchProblems([name = "", ...words]: readonly string[]): string[] {
-    const file = new RegExp(`\\b${name}"?: \\{[^}]*?file: "(.+?)"`).exec(this.#read("scripts/run.mjs"))?.[1];
+    const file = new RegExp(`\\b${name}"?: \\{[^}]*?file: "(.+?)"`).exec(this.#read("scripts/run.ts"))?.[1];
     return file === undefined
       ? [`there is no benchmark ${name}`]
       : this.#toolProblems(`npm run bench ${name}`, file, words);

@@ -1,7 +1,7 @@
 /** Vitest configuration that injects the bug named by an environment variable. */
 
 import { defineConfig } from "vitest/config";
-import { baseConfig } from "../../../../vitest.base.ts";
+import { baseConfig } from "../../../../config/vitest.base.ts";
 import { injectBug } from "../../../testkit/src/verification/inject-bug.ts";
 import { INJECTED_BUGS } from "./injected-bugs.ts";
 

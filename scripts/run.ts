@@ -2,8 +2,8 @@
 import { spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { ensureGenerated, ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
-import { withLock } from "./checkout-lock.mjs";
+import { ensureGenerated, ensureInstalled, root, run, toolEnvironment } from "./bootstrap.ts";
+import { withLock } from "./checkout-lock.ts";
 
 /** The checks of `npm run verify <name>`. Each has a command of the same name below. */
 const checks = {
@@ -35,13 +35,23 @@ const checks = {
   tests: "Run every test with all its seeds, including real clusters that lose disks, grow and upgrade",
 };
 
-const [first, ...others] = process.argv.slice(2);
-const [command, ...rest] = first === "verify" && Object.hasOwn(checks, others[0] ?? "") ? others : [first, ...others];
-const exclusively = (work) => withLock(join(root, ".turbo/checkout.lock"), work);
-const turbo = (...tasks) =>
+const [first = "", ...others] = process.argv.slice(2);
+const [command = "", ...rest] =
+  first === "verify" && Object.hasOwn(checks, others[0] ?? "") ? others : [first, ...others];
+const exclusively = (work: () => void) => withLock(join(root, ".turbo/checkout.lock"), work);
+const turbo = (...tasks: string[]) =>
   exclusively(() => run("turbo", ["run", ...tasks, "--output-logs=errors-only", "--log-order=grouped"]));
 
-const benchmarks = {
+interface Benchmark {
+  readonly what: string;
+  /** The package to build first. */
+  readonly package?: string;
+  readonly file: string;
+  /** Whether it runs on the packages' sources, without a build. */
+  readonly source?: boolean;
+}
+
+const benchmarks: Record<string, Benchmark> = {
   kafka: {
     what: "Compare throughput and latency with Apache Kafka, on one node and on three",
     package: "@chronik/server",
@@ -101,7 +111,7 @@ const benchmarks = {
   },
 };
 
-const commands = {
+const commands: Record<string, () => void> = {
   start() {
     turbo("build", "--filter=@chronik/server");
     foreground(join(root, "apps/server/dist/chronik.js"), rest.length > 0 ? rest : ["cluster"]);
@@ -147,12 +157,12 @@ const commands = {
       console.error(`--${swallowed} is not an option; run npm run release -- ${swallowed}`);
       process.exit(2);
     }
-    if (action === "switch-to-npm") return run("node", [join(root, "tools/release/switch-to-npm.mjs")]);
+    if (action === "switch-to-npm") return runReleaseTool("switch-to-npm.mjs");
     turbo("build");
-    if (action === "pack") return run("node", [join(root, "tools/release/pack.mjs")]);
-    if (action !== "check") return run("node", [join(root, "tools/release/publish.mjs"), ...rest]);
-    exclusively(() => run("node", [join(root, "tools/release/check-packages.mjs")]));
-    run("node", [join(root, "tools/release/rehearsal/main.mjs"), ...args]);
+    if (action === "pack") return runReleaseTool("pack.mjs");
+    if (action !== "check") return runReleaseTool("publish.mjs", rest);
+    exclusively(() => runReleaseTool("check-packages.mjs"));
+    runReleaseTool("rehearsal/main.mjs", args);
   },
   /** Reached if no known check is named. */
   verify() {
@@ -163,7 +173,7 @@ const commands = {
     process.exitCode = 1;
   },
   clients() {
-    const programs = {
+    const programs: Record<string, string> = {
       security: "tools/compat/security/main.ts",
       import: "tools/compat/import/main.ts",
       admin: "tools/compat/admin.ts",
@@ -171,7 +181,7 @@ const commands = {
     };
     if (!Object.hasOwn(programs, rest[0] ?? "")) return foreground(join(root, "tools/compat/clients/main.mjs"), rest);
     turbo("build", "--filter=@chronik/server");
-    runSource(programs[rest[0]], rest.slice(1));
+    runSource(programs[rest[0]!]!, rest.slice(1));
   },
   simulation() {
     turbo("build", "--filter=@chronik/simulator");
@@ -276,8 +286,8 @@ const commands = {
 };
 
 /** Runs a benchmark, or lists them all if the name is missing or unknown. */
-function bench(name, ...args) {
-  const benchmark = Object.hasOwn(benchmarks, name ?? "") ? benchmarks[name] : undefined;
+function bench(name?: string, ...args: string[]): void {
+  const benchmark = name !== undefined && Object.hasOwn(benchmarks, name) ? benchmarks[name] : undefined;
   if (benchmark !== undefined) {
     // Keep standard output for the benchmark, which may print JSON.
     if (!benchmark.source)
@@ -294,37 +304,41 @@ function bench(name, ...args) {
 }
 
 /** Runs the simulator from source, so that edits take effect without a build. */
-function simulator(...args) {
+function simulator(...args: string[]): void {
   runSource("packages/verification/src/command/main.ts", args);
 }
 
-function storageChecks(...args) {
+function storageChecks(...args: string[]): void {
   runSource("packages/verification/src/storage/main.ts", args);
 }
 
-function runSource(file, args) {
+function runReleaseTool(file: string, args: string[] = []): void {
+  run("node", [join(root, "tools/release", file), ...args]);
+}
+
+function runSource(file: string, args: string[]): void {
   foreground(join(root, file), args, ["--conditions=source"]);
 }
 
 /** Runs a Node.js program in the foreground, forwards signals to it, and exits with its exit code. */
-function foreground(file, args, nodeFlags = []) {
+function foreground(file: string, args: string[], nodeFlags: string[] = []): void {
   const child = spawn(process.execPath, [...nodeFlags, file, ...args], {
     cwd: root,
     stdio: "inherit",
     env: toolEnvironment(),
   });
   // On Windows the console notifies the child too, and forwarding a signal would kill it.
-  const forward = process.platform === "win32" ? () => {} : (signal) => child.kill(signal);
+  const forward = process.platform === "win32" ? () => {} : (signal: NodeJS.Signals) => child.kill(signal);
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]) process.on(signal, forward);
   child.on("exit", (code, signal) => process.exit(signal ? 1 : (code ?? 1)));
 }
 
 if (!(command in commands)) {
-  console.error(`unknown command ${command ?? ""}; use one of: ${Object.keys(commands).join(", ")}`);
+  console.error(`unknown command ${command}; use one of: ${Object.keys(commands).join(", ")}`);
   process.exit(1);
 }
 exclusively(() => {
   ensureInstalled();
   ensureGenerated();
 });
-commands[command]();
+commands[command]!();

@@ -7,6 +7,7 @@ import { dirname, relative, resolve } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import type { Reporter, SerializedError, TestModule } from "vitest/node";
 
+const ROOT = resolve(import.meta.dirname, "..");
 const FAILURES_MAX = 10;
 const LINES_MAX = 10;
 const COLUMNS_MAX = 300;
@@ -20,7 +21,7 @@ export default class FailureReporter implements Reporter {
     if (failures.length === 0) return;
     const omitted = failures.splice(FAILURES_MAX).length;
     if (omitted > 0) failures.push(`and ${omitted} more`);
-    const output = resolve(import.meta.dirname, process.env.CHRONIK_TEST_FAILURES!);
+    const output = resolve(ROOT, process.env.CHRONIK_TEST_FAILURES!);
     mkdirSync(dirname(output), { recursive: true });
     appendFileSync(output, `${failures.join("\n")}\n`);
   }
@@ -28,7 +29,7 @@ export default class FailureReporter implements Reporter {
 
 /** Includes the errors of imports and hooks, which belong to the file or to a suite. */
 function failuresOf(module: TestModule): string[] {
-  const file = relative(import.meta.dirname, module.moduleId);
+  const file = relative(ROOT, module.moduleId);
   return [
     { title: file, errors: module.errors() },
     ...[...module.children.allSuites()].map((suite) => ({

@@ -2,8 +2,8 @@ import { availableParallelism } from "node:os";
 import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ViteUserConfig } from "vitest/config";
-import { INTEGRATION_WORKERS } from "./apps/server/test/integration-workers.ts";
-import { findTests, hasModuleTag, mayHaveLongTests } from "./scripts/test-files.mjs";
+import { INTEGRATION_WORKERS } from "../apps/server/test/integration-workers.ts";
+import { findTests, hasModuleTag, mayHaveLongTests } from "../scripts/test-files.ts";
 
 const TAGS = [
   { name: "long", description: "Takes more than a few seconds. Only `npm run verify tests` runs it." },
@@ -32,7 +32,7 @@ export const reporters: string[] = [
  */
 export const moduleCache: NonNullable<ViteUserConfig["test"]> = {
   fsModuleCache: true,
-  fsModuleCachePath: pathOf("node_modules/.cache/vitest"),
+  fsModuleCachePath: pathOf("../node_modules/.cache/vitest"),
 };
 
 /** The options of unit and integration tests alike. */
@@ -65,7 +65,7 @@ export const baseConfig: ViteUserConfig = {
     ...common,
     include: ["**/*.test.ts"],
     exclude: ["**/*.integration.test.ts", "**/node_modules/**", "**/dist/**", "examples/**", ...findSkippedFiles()],
-    globalSetup: pathOf("scripts/generate-protobuf.mjs"),
+    globalSetup: pathOf("../scripts/generate-protobuf.ts"),
     // Not threads: while one thread spawns a process, the child holds a copy of every thread's sockets until it calls
     // exec. A listener that another test has just closed would still accept connections and occupy its port.
     pool: "forks",

@@ -1,11 +1,10 @@
 // Compiles the .proto files of the packages into static ESM code without reflection, and its declarations. The output
 // is not committed. Installs, builds, checks and tests run this first. It does nothing if the output is current.
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { root } from "./bootstrap.mjs";
+import { root } from "./bootstrap.ts";
 
 /** Generated code looks up its types in a process-wide named root, so each `rootName` must be unique. */
 const TARGETS = [
@@ -20,22 +19,23 @@ const OPTIONS = [
   ["create", "verify", "convert", "delimited", "typeurl", "service"].map((unused) => `--no-${unused}`),
 ].flat();
 
-if (realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) await setup();
+if (import.meta.main) await setup();
 
 /** Also the global setup of Vitest. */
-export async function setup() {
+export async function setup(): Promise<void> {
   for (const target of TARGETS) await generate(target);
 }
 
-async function generate({ name, rootName, home, output }) {
+async function generate({ name, rootName, home, output }: (typeof TARGETS)[number]): Promise<void> {
   const sources = readdirSync(join(root, home, "proto"))
     .filter((file) => file.endsWith(".proto"))
     .sort()
     .map((file) => join(root, home, "proto", file));
-  const [code, declarations, stamp] = ["js", "d.ts", "sha256"].map((end) => join(root, home, output, `${name}.${end}`));
+  const base = join(root, home, output, name);
+  const [code, declarations, stamp] = [`${base}.js`, `${base}.d.ts`, `${base}.sha256`];
   const hash = createHash("sha256");
   // package.json has the version of the compiler.
-  for (const file of [...sources, fileURLToPath(import.meta.url), join(root, "package.json")]) {
+  for (const file of [...sources, import.meta.filename, join(root, "package.json")]) {
     hash.update(readFileSync(file));
   }
   const wanted = hash.digest("hex");

@@ -6,6 +6,7 @@ import { appendFileSync, readFileSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { afterAll, expect } from "vitest";
 
+const ROOT = resolve(import.meta.dirname, "..");
 const CLOCK_TICKS_PER_SECOND = 100;
 
 /** Returns the CPU time of this process and, on Linux, of its child processes that have exited. */
@@ -18,10 +19,10 @@ function cpuSeconds(): number {
   return own + (Number(childUser) + Number(childSystem)) / CLOCK_TICKS_PER_SECOND;
 }
 
-const output = resolve(import.meta.dirname, process.env.CHRONIK_TEST_TIMES!);
+const output = resolve(ROOT, process.env.CHRONIK_TEST_TIMES!);
 const start = { wall: process.uptime(), cpu: cpuSeconds() };
 
 afterAll(() => {
   const times = [process.uptime() - start.wall, cpuSeconds() - start.cpu].map((seconds) => seconds.toFixed(2));
-  appendFileSync(output, `${times.join("\t")}\t${relative(import.meta.dirname, expect.getState().testPath!)}\n`);
+  appendFileSync(output, `${times.join("\t")}\t${relative(ROOT, expect.getState().testPath!)}\n`);
 });

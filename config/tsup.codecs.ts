@@ -1,5 +1,5 @@
 import type { Plugin } from "esbuild";
-import { readEmbeddedWasm, WASM_FILES } from "./packages/common/src/compression/wasm-sources.ts";
+import { readEmbeddedWasm, WASM_FILES } from "../packages/common/src/compression/wasm-sources.ts";
 
 /**
  * Puts the WebAssembly decoders into the bundle, so that they still work after an application has bundled the package

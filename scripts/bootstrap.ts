@@ -1,12 +1,12 @@
 // Installs the workspace if, and only if, it differs from the lockfile. Needs only Node.js and npm, so that `npm start`
 // and `npm test` work in a fresh clone.
-import { spawnSync } from "node:child_process";
+import "./require-node.mjs";
+import { type SpawnSyncOptions, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 
-export const root = dirname(dirname(fileURLToPath(import.meta.url)));
+export const root = dirname(import.meta.dirname);
 const modules = join(root, "node_modules");
 const stampFile = join(modules, ".chronik-install");
 
@@ -14,14 +14,13 @@ const stampFile = join(modules, ".chronik-install");
  * Whether `node_modules` was installed by pnpm. npm and yarn install only the root package's dependencies, not the
  * workspace.
  */
-export function hasWorkspace() {
-  const has = (name) => existsSync(join(modules, name));
+export function hasWorkspace(): boolean {
+  const has = (name: string) => existsSync(join(modules, name));
   return has(".modules.yaml") && !has(".package-lock.json") && !has(".yarn-integrity");
 }
 
 /** Installs the workspace if necessary. Exits with an explanation if that fails. */
-export function ensureInstalled() {
-  requireNode();
+export function ensureInstalled(): void {
   const wanted = stamp();
   if (hasWorkspace() && existsSync(stampFile) && readFileSync(stampFile, "utf8") === wanted) return;
   const { packageManager } = manifest();
@@ -40,24 +39,25 @@ export function ensureInstalled() {
   // A running test may still write there.
   rmSync(join(modules, ".cache/vitest"), { recursive: true, force: true, maxRetries: 5 });
   writeFileSync(stampFile, wanted);
-  // An accidental `npm install` reads this file first; without it, npm fails on pnpm's layout. scripts/prepare.mjs then
+  // An accidental `npm install` reads this file first; without it, npm fails on pnpm's layout. scripts/prepare.ts then
   // restores the workspace.
   writeFileSync(join(root, "package-lock.json"), JSON.stringify({ lockfileVersion: 3, packages: {} }));
 }
 
 /** Generates the code that is not committed, if it is out of date. */
-export function ensureGenerated() {
-  run(process.execPath, [join(root, "scripts/generate-protobuf.mjs")]);
+export function ensureGenerated(): void {
+  run(process.execPath, [join(root, "scripts/generate-protobuf.ts")]);
 }
 
 /** Runs a command with the workspace's tools first on PATH. Exits with its code if it fails. Returns piped output. */
-export function run(command, args, options = {}) {
+export function run(command: string, args: readonly string[], options: SpawnSyncOptions = {}): string {
   const [program, ...first] = process.platform === "win32" ? withoutShim(command) : [command];
   const result = spawnSync(program, [...first, ...args], {
     cwd: root,
     stdio: "inherit",
     env: toolEnvironment(),
     ...options,
+    encoding: "utf8",
   });
   if (result.error) {
     console.error(`cannot run ${command}: ${result.error.message}`);
@@ -68,7 +68,7 @@ export function run(command, args, options = {}) {
 }
 
 /** On Windows, the files in `node_modules/.bin` are `.cmd` shims, which only a shell can run. Returns what they run. */
-function withoutShim(command) {
+function withoutShim(command: string): [string, ...string[]] {
   const file = join(modules, command, "package.json");
   if (!existsSync(file)) return [command];
   // Its `bin` is a shell script or a native program.
@@ -77,25 +77,19 @@ function withoutShim(command) {
   return [process.execPath, join(modules, command, typeof bin === "string" ? bin : bin[command])];
 }
 
-export function toolEnvironment() {
+export function toolEnvironment(): NodeJS.ProcessEnv {
   const bin = join(root, "node_modules", ".bin");
   const PATH = `${bin}${delimiter}${process.env.PATH ?? ""}`;
   // turbo.json makes the version part of every task's hash, so that no result is reused on another version.
   return { TURBO_TELEMETRY_DISABLED: "1", ...process.env, PATH, TOOLS_NODE_VERSION: process.version };
 }
 
-function manifest() {
+function manifest(): { packageManager: string } {
   return JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 }
 
-function requireNode() {
-  if (Number.parseInt(process.versions.node, 10) >= 26) return;
-  console.error(`Chronik needs Node.js 26 or newer; this is ${process.versions.node}.`);
-  process.exit(1);
-}
-
 /** Hashes all inputs that determine the installation. */
-function stamp() {
+function stamp(): string {
   const hash = createHash("sha256");
   hash.update(manifest().packageManager).update(process.version).update(process.arch);
   const files = ["pnpm-lock.yaml", "pnpm-workspace.yaml", "package.json", "tools/package.json"];

@@ -7,7 +7,7 @@ const POLL_MS = 200;
 const EMPTY_MS_MAX = 5000;
 
 /** Runs synchronous work while holding a lock file. Takes over a lock whose process has exited. */
-export function withLock(file, work) {
+export function withLock<Result>(file: string, work: () => Result): Result {
   mkdirSync(dirname(file), { recursive: true });
   for (let hasWaited = false; !tryLock(file); hasWaited = true) {
     if (!hasWaited) console.error(`waiting for another build in this checkout (if there is none, delete ${file}) …`);
@@ -24,18 +24,18 @@ export function withLock(file, work) {
   }
 }
 
-function tryLock(file) {
+function tryLock(file: string): boolean {
   if (isAbandoned(file)) rmSync(file, { force: true });
   try {
     writeFileSync(file, String(process.pid), { flag: "wx" });
     return true;
   } catch (error) {
-    if (error.code === "EEXIST") return false;
+    if ((error as NodeJS.ErrnoException).code === "EEXIST") return false;
     throw error;
   }
 }
 
-function isAbandoned(file) {
+function isAbandoned(file: string): boolean {
   try {
     const pid = Number(readFileSync(file, "utf8"));
     if (!(pid > 0)) return Date.now() - statSync(file).mtimeMs > EMPTY_MS_MAX;
@@ -45,6 +45,6 @@ function isAbandoned(file) {
     return false;
   } catch (error) {
     // Otherwise there is no lock file, or its process belongs to another user.
-    return error.code === "ESRCH";
+    return (error as NodeJS.ErrnoException).code === "ESRCH";
   }
 }

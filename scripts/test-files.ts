@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 
 /** Returns the paths of the test files below a directory whose text satisfies a condition. */
-export function findTests(directory, matches) {
+export function findTests(directory: string, matches: (text: string) => boolean): string[] {
   return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
     const path = posix.join(directory, entry.name);
     if (entry.isDirectory()) return /^(\.|node_modules$|dist$)/.test(entry.name) ? [] : findTests(path, matches);
@@ -11,11 +11,11 @@ export function findTests(directory, matches) {
   });
 }
 
-export function hasModuleTag(text, tag) {
+export function hasModuleTag(text: string, tag: string): boolean {
   return text.includes(`* @module-tag ${tag}`);
 }
 
 /** A tag can be written in many ways, so any use of the word counts. */
-export function mayHaveLongTests(text) {
+export function mayHaveLongTests(text: string): boolean {
   return /\blong\b/i.test(text);
 }

@@ -1,7 +1,7 @@
 // Builds the server when this repository is packed or installed from git, by npm, pnpm or yarn.
 import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { ensureGenerated, ensureInstalled, hasWorkspace, root, run } from "./bootstrap.mjs";
+import { ensureGenerated, ensureInstalled, hasWorkspace, root, run } from "./bootstrap.ts";
 
 const modules = join(root, "node_modules");
 const [packageManager] = (process.env.npm_config_user_agent ?? "").split("/");
@@ -27,7 +27,7 @@ if (packageManager === "pnpm" && event === "prepare") {
 }
 
 /** Links the workspace packages if npm or yarn installed only the root package's dependencies. */
-function linkPackages() {
+function linkPackages(): void {
   mkdirSync(join(root, "apps/server/node_modules"), { recursive: true });
   const scope = join(modules, "@chronik");
   mkdirSync(scope, { recursive: true });

@@ -1,15 +1,15 @@
 // Runs MinIO on the loopback interface, as the S3 server of examples and benchmarks.
 import { spawnSync } from "node:child_process";
-import { CREDENTIALS, startS3Server } from "./s3-server.mjs";
+import { CREDENTIALS, type S3Server, startS3Server } from "./s3-server.ts";
 
 export const NO_MINIO = "minio is not on the PATH; install the package minio-server from conda-forge";
 
-export function hasMinio() {
+export function hasMinio(): boolean {
   return spawnSync("minio", ["--version"]).status === 0;
 }
 
 /** See {@link startS3Server}. */
-export function startMinio(directory, { niceness = 0 } = {}) {
+export function startMinio(directory: string, { niceness = 0 } = {}): Promise<S3Server> {
   return startS3Server(directory, {
     name: "MinIO",
     commandOf: (address) => [

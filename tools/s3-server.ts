@@ -4,24 +4,33 @@ import { once } from "node:events";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePorts } from "./docs/examples/ports.mjs";
+import { freePorts } from "./docs/examples/ports.ts";
 
 const READY_MS_MAX = 60_000;
 
 export const CREDENTIALS = { AWS_ACCESS_KEY_ID: "chronik", AWS_SECRET_ACCESS_KEY: "not-a-secret" };
 
-/**
- * Starts a server that has a bucket for each subdirectory, with the bucket `backups`. The result's `environment` has
- * the variables that its clients need.
- *
- * @param {string} directory
- * @param {object} server
- * @param {string} server.name
- * @param {(address: string) => string[]} server.commandOf
- * @param {NodeJS.ProcessEnv} server.env
- * @param {(endpoint: string) => Promise<boolean>} server.isReady
- */
-export async function startS3Server(directory, { name, commandOf, env, isReady }) {
+export interface S3Server {
+  /** The value for `remote.storage.url`. */
+  readonly url: string;
+  readonly endpoint: string;
+  /** The variables that its clients need. */
+  readonly environment: Readonly<Record<string, string>>;
+  stop(): Promise<void>;
+}
+
+interface S3Program {
+  readonly name: string;
+  readonly commandOf: (address: string) => [string, ...string[]];
+  readonly env: NodeJS.ProcessEnv;
+  readonly isReady: (endpoint: string) => Promise<boolean>;
+}
+
+/** Starts a server that has a bucket for each subdirectory, with the bucket `backups`. */
+export async function startS3Server(
+  directory: string,
+  { name, commandOf, env, isReady }: S3Program,
+): Promise<S3Server> {
   mkdirSync(join(directory, "backups"), { recursive: true });
   const [port] = await freePorts(1);
   const endpoint = `http://127.0.0.1:${port}`;

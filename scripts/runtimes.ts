@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "./bootstrap.mjs";
+import { root } from "./bootstrap.ts";
 
 /** The minimum that `engines` states, and the latest release. */
 export const NODE_VERSIONS = ["26.0.0", "26.15.1"];
@@ -19,37 +19,33 @@ const CACHE = join(root, "node_modules/.cache/runtimes");
 const { platform, arch } = process;
 const EXE = platform === "win32" ? ".exe" : "";
 
-/** @type {(version: string) => string} Returns the path of the executable. */
-export function installNode(version) {
+/** Returns the path of the executable. */
+export function installNode(version: string): string {
   if (version === process.versions.node) return process.execPath;
   const prefix = platform === "darwin" && arch === "arm64" ? "node-bin" : "node";
   const name = `${prefix}-${platform === "win32" ? "win" : platform}-${arch}`;
   return install(name, version, `${name}/bin/node${EXE}`);
 }
 
-/** @type {() => string} Returns the path of the executable. */
-export function installBun() {
+/** Returns the path of the executable. */
+export function installBun(): string {
   const name = `@oven/bun-${platform === "win32" ? "windows" : platform}-${arch === "arm64" ? "aarch64" : arch}`;
   return install(name, BUN_VERSION, `${name}/bin/bun${EXE}`);
 }
 
-/** @type {() => string} Returns the path of the executable. */
-export function installDeno() {
+/** Returns the path of the executable. */
+export function installDeno(): string {
   const name = `@deno/${platform}-${arch}${platform === "linux" ? "-glibc" : ""}`;
   return install(name, DENO_VERSION, `${name}/deno${EXE}`);
 }
 
-/** @type {() => string} Returns the path of the `npm` command, which is next to `npx`. */
-export function installNpm() {
+/** Returns the path of the `npm` command, which is next to `npx`. */
+export function installNpm(): string {
   return install("npm", NPM_VERSION, ".bin/npm");
 }
 
-/**
- * Installs a package unless it is cached, and returns the path of a file in its `node_modules`.
- *
- * @type {(name: string, version: string, file: string) => string}
- */
-function install(name, version, file) {
+/** Installs a package unless it is cached, and returns the path of a file in its `node_modules`. */
+function install(name: string, version: string, file: string): string {
   const directory = join(CACHE, `${name.replace("/", "+")}@${version}`);
   const path = join(directory, "node_modules", file);
   if (existsSync(path)) return path;

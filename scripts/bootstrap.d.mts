@@ -1,1 +1,0 @@
-export function toolEnvironment(): NodeJS.ProcessEnv;

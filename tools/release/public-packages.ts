@@ -1,0 +1,30 @@
+// Finds the published packages.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../../scripts/bootstrap.ts";
+
+/** The members of a `package.json` that the tools read. */
+export interface Manifest {
+  readonly name: string;
+  readonly version: string;
+  readonly description: string;
+  readonly private?: boolean;
+  readonly exports: Readonly<Record<string, { readonly source: string }>>;
+  readonly dependencies?: Readonly<Record<string, string>>;
+}
+
+export function readManifest(directory: string): Manifest {
+  return JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
+}
+
+/** Returns the directories of all packages, including the private ones. */
+export function allPackages(repository = root): string[] {
+  return ["packages", "apps"].flatMap((group) =>
+    readdirSync(join(repository, group)).map((name) => join(repository, group, name)),
+  );
+}
+
+/** Returns the directories of the published packages. */
+export function publicPackages(): string[] {
+  return allPackages().filter((directory) => !readManifest(directory).private);
+}
