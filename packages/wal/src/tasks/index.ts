@@ -1,5 +1,17 @@
 export { fork, mapTasks } from "./concurrency.ts";
 export { Scope } from "./scope.ts";
-export { nextTurn, type Pacer, paced, pacingPoint, runSync, sleep, type Task, type TaskTimers, wait } from "./task.ts";
+export {
+  nextTurn,
+  type Pacer,
+  paced,
+  pacingPoint,
+  runSync,
+  type Step,
+  sleep,
+  type Task,
+  type TaskTimers,
+  wait,
+} from "./task.ts";
 export { TaskSlot } from "./task-slot.ts";
+export { waitAtMost } from "./timeout.ts";
 export { TurnBudget } from "./turn-budget.ts";
