@@ -208,6 +208,7 @@ export {
 } from "./shared-settings.ts";
 export { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 export { lastStoredImage, readOnlyMetadata, storedImages } from "./stored-images.ts";
+export { propose, waitForImage } from "./tasks.ts";
 export { isTiered, REMOTE_STORAGE, tieringConflict } from "./tiered-storage.ts";
 export { type TokenPasswords, tokenPasswords } from "./token-passwords.ts";
 export { REPLICATION_FACTOR_STANDARD, TopicCreator } from "./topic-creator.ts";

@@ -7,8 +7,17 @@ import { SimNode } from "../testing/sim-node.ts";
 import { assemblyOf } from "./broker-node.ts";
 
 const ORDER = [
-  ...["stopLease", "backup", "registration", "diskReport", "health", "controller", "leaderBalance", "replicaGrowth"],
-  ...["uncleanElections", "autoRebalance", "featureUpgrade", "bootstrapUsers", "expiredTokens", "quorum", "clocks"],
+  ...[
+    "stopLease",
+    "backup",
+    "registration",
+    "diskReport",
+    "health",
+    "controller",
+    "featureUpgrade",
+    "quorum",
+    "clocks",
+  ],
   ...["ticker", "leaderWatch", "groups", "transactions", "deadLetters", "store", "coordinator", "scheduler"],
   ...["appender", "schemaLog", "cleaner", "scrubber", "diskSpaceWarning", "journalSpaceWarning", "retention"],
   ...["backlogWatch", "producerExpiration", "replicas", "metadata", "changeLog", "loop"],
@@ -30,6 +39,22 @@ it("a node stops its components in a fixed order", () => {
   expect(spies.filter(({ spy }) => spy.mock.calls.length === 0)).toEqual([]);
   spies.sort((a, b) => a.spy.mock.invocationCallOrder[0]! - b.spy.mock.invocationCallOrder[0]!);
   expect(spies.map(({ name }) => name)).toEqual(ORDER);
+});
+
+it("a node ends the lifetimes of its subsystems, and with them their tasks, in a fixed order", () => {
+  const sim = new SimNode({ seed: 1 });
+  sim.start();
+  const assembly = assemblyOf(sim.node)!;
+  const names = new Map<unknown, string>(Object.entries(assembly).map(([name, part]) => [part, name]));
+  const stop = vi.spyOn(assembly.running, "stop");
+  const done = vi.fn();
+  sim.node.shutdown(done);
+  sim.until(() => done.mock.calls.length > 0);
+  expect(stop.mock.calls.map(([subsystem]) => names.get(subsystem))).toEqual([
+    ...["stopping", "backup", "stalledDisks", "users", "membership", "health", "control", "voting", "elections"],
+    ...["producing", "groups", "transactions", "share", "schedule", "appending", "schemas"],
+    ...["maintenance", "retention", "queues", "partitions", "time", "log"],
+  ]);
 });
 
 it("a node has a handler for every peer request, whose kind fits a byte", () => {

@@ -279,7 +279,7 @@ export class BrokerNode {
         replicas.start(image(), { isNewDirectory }, () => {
           if (this.#isHalted && this.#isStopped) return;
           running.begin("whileRegistered");
-          quorum.whenAddressesConfirmed(() => control.duties.bootstrapUsers.whenCreated(() => users.start(ready)));
+          quorum.whenAddressesConfirmed(() => control.whenUsersCreated(() => users.start(ready)));
         });
       });
     });

@@ -10,7 +10,7 @@ export function componentsOf(node: Subsystems) {
   const { coordinator, deadLetters, delivery, stalls, peerHandlers = [] } = node.share;
   return {
     ...{ memory, wal, raftLog, format, config, replicas, mayBeOutdated, metadata, loop, changeLog },
-    ...node.control.duties,
+    featureUpgrade: node.control.featureUpgrade,
     controller: node.control.controller,
     placement: node.control.placement,
     ticker: node.elections.ticker,

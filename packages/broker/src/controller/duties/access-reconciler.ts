@@ -1,5 +1,5 @@
-import { sleep, type Task, wait } from "@chronik/wal/internal";
-import type { AccessChange, CommandResult, Metadata, MetadataImage } from "../../metadata/index.ts";
+import { sleep, type Task } from "@chronik/wal/internal";
+import { type AccessChange, type Metadata, type MetadataImage, propose, waitForImage } from "../../metadata/index.ts";
 import type { Logger } from "../../ports.ts";
 
 const PROPOSAL_TIMEOUT_MS = 5000;
@@ -38,9 +38,7 @@ export function* reconcileAccess(
     if (changes.length > 0) {
       // A plan that is resent to a new leader could undo what an operator has changed meanwhile.
       const options = { timeoutMs: PROPOSAL_TIMEOUT_MS, isWithdrawn: isOutdated };
-      const result = yield* wait<CommandResult>((done) =>
-        metadata.propose({ kind: "alterAccess", changes }, options, done),
-      );
+      const result = yield* propose(metadata, { kind: "alterAccess", changes }, options);
       if (result.error === 0) onCommitted?.();
       else if (!isOutdated()) {
         logger.warn("applying the users of the configuration failed; retrying", { reason: result.message });
@@ -51,17 +49,6 @@ export function* reconcileAccess(
     }
     onSettled();
     if (planner.pauseMs > 0) yield* sleep(planner.pauseMs);
-    if (!isOutdated()) yield* until(metadata, isOutdated);
+    yield* waitForImage(metadata, isOutdated);
   }
-}
-
-function until(metadata: Metadata, condition: () => boolean): Task {
-  return wait((done) => {
-    const unsubscribe = metadata.onChange(() => {
-      if (!condition()) return;
-      unsubscribe();
-      done();
-    });
-    return unsubscribe;
-  });
 }

@@ -4,7 +4,7 @@
  * (`metadata/apply/pending-rebalance.ts`). The leaders limit the rate (`partitions/replica/throttle/`).
  *
  * Invariants:
- * - It acts only between `start` and `stop`, with at most one proposal in flight.
+ * - At most one proposal is in flight.
  * - It starts moves only while no reassignment is in progress, and all nodes and replicas are healthy.
  * - A move keeps the replication factor and replaces no other move, so it deletes a replica only after a new one has a
  *   verified copy, which satisfies `handlers/reassignments/deletion-rule.ts`.
@@ -13,18 +13,18 @@
  */
 
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import type { AutoRebalanceConfig, Metadata, MetadataCommand } from "../../metadata/index.ts";
 import {
   canWrite,
   isCordoned,
   type MetadataImage,
   NO_LEADER,
-  type PendingRebalance,
+  propose,
   topicNamed,
   whyUnwritable,
 } from "../../metadata/index.ts";
-import type { Logger, Timers } from "../../ports.ts";
+import type { Logger } from "../../ports.ts";
 import { type PlannedMove, planMoves } from "../balance/plan-moves.ts";
 import { partitionsToMove } from "./leader-balance.ts";
 
@@ -36,7 +36,6 @@ const PROPOSAL_TIMEOUT_MS = 10_000;
 
 export interface AutoRebalanceOptions {
   readonly metadata: Metadata;
-  readonly timers: Timers;
   readonly logger: Logger;
   readonly config: () => AutoRebalanceConfig;
 }
@@ -52,108 +51,81 @@ interface Progress {
   pausedFor: string | null;
 }
 
-export class AutoRebalance {
-  readonly #options: AutoRebalanceOptions;
-  #timer: TimerHandle | null = null;
-  #progress: Progress | null = null;
-
-  constructor(options: AutoRebalanceOptions) {
-    this.#options = options;
+export function* rebalanceAfterJoins(options: AutoRebalanceOptions): Task {
+  const { metadata, logger } = options;
+  let progress: Progress | null = null;
+  for (;;) {
+    yield* sleep(progress?.settlingChecks === 0 ? ACTIVE_INTERVAL_MS : IDLE_INTERVAL_MS);
+    const { image } = metadata;
+    progress = currentProgress(image, progress, options);
+    if (progress === null || !mayProceed(image, progress, logger)) continue;
+    const command = nextStep(image, progress, options);
+    const { error, message, refused } = yield* propose(metadata, command, { timeoutMs: PROPOSAL_TIMEOUT_MS });
+    if (error !== 0 || refused !== undefined) {
+      logger.warn("a step of the automatic rebalance failed", { reason: refused?.[0]?.message ?? message });
+      progress = newProgress(progress.joined);
+    } else if (command.kind === "alterReassignments" && command.reassignments.length === 0) {
+      SIMULATION: globalThis.chronikSometimes?.("an automatic rebalance completes");
+      logger.info("automatic rebalance completed", { joined: `${command.rebalancesFor}` });
+      progress = null;
+    }
   }
+}
 
-  /** Called once this node leads the Raft group and has applied all earlier entries. */
-  start(): void {
-    this.stop();
-    this.#schedule();
+/** Returns the progress of the rebalance that is pending in the image; null if there is none, or it is disabled. */
+function currentProgress(
+  { pendingRebalance: pending }: MetadataImage,
+  previous: Progress | null,
+  { logger, config }: AutoRebalanceOptions,
+): Progress | null {
+  if (pending === undefined || !config().isEnabled) {
+    const reason = pending ? "it was disabled" : "an operator reassigned partitions or removed the joined node";
+    if (previous !== null) logger.info("automatic rebalance stopped", { reason });
+    return null;
   }
+  if (previous !== null && `${previous.joined}` === `${pending.joined}`) return previous;
+  logger.info("automatic rebalance scheduled", { joined: `${pending.joined}` });
+  return newProgress(pending.joined);
+}
 
-  /** Called when this node loses Raft leadership. */
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
-    this.#progress = null;
+function mayProceed(image: MetadataImage, progress: Progress, logger: Logger): boolean {
+  const reason = whyPaused(image);
+  if (reason !== progress.pausedFor) {
+    if (reason === null) logger.info("automatic rebalance resumed");
+    else logger.info("automatic rebalance paused", { reason });
   }
+  progress.pausedFor = reason;
+  if (reason !== null) progress.settlingChecks = SETTLING_CHECKS;
+  else if (progress.settlingChecks > 0) progress.settlingChecks--;
+  return progress.settlingChecks === 0 && !allPartitions(image).some(({ reassignment }) => reassignment);
+}
 
-  #schedule(): void {
-    const isActive = this.#progress?.settlingChecks === 0;
-    const timer = this.#options.timers.set(isActive ? ACTIVE_INTERVAL_MS : IDLE_INTERVAL_MS, () => this.#check(timer));
-    this.#timer = timer;
+/** Starts the next moves. After the last, it elects the preferred leaders and then completes the rebalance. */
+function nextStep(image: MetadataImage, progress: Progress, { logger, config }: AutoRebalanceOptions): MetadataCommand {
+  const { movesMax } = config();
+  const isCurrent = ({ topic, partition, from, to }: PlannedMove) =>
+    `${topicNamed(image, topic)?.partitions[partition]?.replicas}` === `${from}` &&
+    to.every((nodeId) => image.nodes.has(nodeId) && (from.includes(nodeId) || !isCordoned(image, nodeId)));
+  if (progress.moves.length === 0 || !progress.moves.slice(0, movesMax).every(isCurrent)) {
+    progress.moves = plan(image, progress.joined);
   }
-
-  #check(timer: TimerHandle): void {
-    const { metadata, logger } = this.#options;
-    const command = this.#nextCommand(metadata.image);
-    if (command === null) return this.#schedule();
-    metadata.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message, refused }) => {
-      if (this.#timer !== timer) return;
-      if (error !== 0 || refused !== undefined) {
-        logger.warn("a step of the automatic rebalance failed", { reason: refused?.[0]?.message ?? message });
-        if (this.#progress !== null) this.#progress = newProgress(this.#progress.joined);
-      } else if (command.kind === "alterReassignments" && command.reassignments.length === 0) {
-        SIMULATION: globalThis.chronikSometimes?.("an automatic rebalance completes");
-        logger.info("automatic rebalance completed", { joined: `${command.rebalancesFor}` });
-        this.#progress = null;
-      }
-      this.#schedule();
+  const moves = progress.moves.slice(0, movesMax);
+  progress.moves = progress.moves.slice(movesMax);
+  if (moves.length > 0) {
+    SIMULATION: globalThis.chronikSometimes?.("an automatic rebalance moves partitions");
+    const partitions = moves.map(({ topic, partition, from, to }) => `${topic}-${partition} [${from}] to [${to}]`);
+    logger.info("automatic rebalance is moving partitions", {
+      partitions: partitions.join(", "),
+      remaining: progress.moves.length,
     });
+  } else {
+    const partitions = partitionsToMove(image);
+    if (partitions.length > 0) return { kind: "electLeaders", partitions };
   }
-
-  #nextCommand(image: MetadataImage): MetadataCommand | null {
-    const { logger, config } = this.#options;
-    const pending = image.pendingRebalance;
-    if (pending === undefined || !config().isEnabled) {
-      const reason = pending ? "it was disabled" : "an operator reassigned partitions or removed the joined node";
-      if (this.#progress !== null) logger.info("automatic rebalance stopped", { reason });
-      this.#progress = null;
-      return null;
-    }
-    if (this.#progress === null || `${this.#progress.joined}` !== `${pending.joined}`) {
-      logger.info("automatic rebalance scheduled", { joined: `${pending.joined}` });
-      this.#progress = newProgress(pending.joined);
-    }
-    return this.#mayProceed(image, pending, this.#progress) ? this.#nextStep(image, this.#progress) : null;
-  }
-
-  #mayProceed(image: MetadataImage, { hasStarted }: PendingRebalance, progress: Progress): boolean {
-    const reason = whyPaused(image, hasStarted);
-    if (reason !== progress.pausedFor) {
-      if (reason === null) this.#options.logger.info("automatic rebalance resumed");
-      else this.#options.logger.info("automatic rebalance paused", { reason });
-    }
-    progress.pausedFor = reason;
-    if (reason !== null) progress.settlingChecks = SETTLING_CHECKS;
-    else if (progress.settlingChecks > 0) progress.settlingChecks--;
-    return progress.settlingChecks === 0 && !allPartitions(image).some(({ reassignment }) => reassignment);
-  }
-
-  /** Starts the next moves. After the last, it elects the preferred leaders and then completes the rebalance. */
-  #nextStep(image: MetadataImage, progress: Progress): MetadataCommand {
-    const { logger, config } = this.#options;
-    const { movesMax } = config();
-    const isCurrent = ({ topic, partition, from, to }: PlannedMove) =>
-      `${topicNamed(image, topic)?.partitions[partition]?.replicas}` === `${from}` &&
-      to.every((nodeId) => image.nodes.has(nodeId) && (from.includes(nodeId) || !isCordoned(image, nodeId)));
-    if (progress.moves.length === 0 || !progress.moves.slice(0, movesMax).every(isCurrent)) {
-      progress.moves = plan(image, progress.joined);
-    }
-    const moves = progress.moves.slice(0, movesMax);
-    progress.moves = progress.moves.slice(movesMax);
-    if (moves.length > 0) {
-      SIMULATION: globalThis.chronikSometimes?.("an automatic rebalance moves partitions");
-      const partitions = moves.map(({ topic, partition, from, to }) => `${topic}-${partition} [${from}] to [${to}]`);
-      logger.info("automatic rebalance is moving partitions", {
-        partitions: partitions.join(", "),
-        remaining: progress.moves.length,
-      });
-    } else {
-      const partitions = partitionsToMove(image);
-      if (partitions.length > 0) return { kind: "electLeaders", partitions };
-    }
-    const reassignments = moves.map(({ topic, partition, to }) => {
-      return { topicId: image.topicIdByName.get(topic)!, partition, target: to };
-    });
-    return { kind: "alterReassignments", reassignments, keepsReplicationFactor: true, rebalancesFor: progress.joined };
-  }
+  const reassignments = moves.map(({ topic, partition, to }) => {
+    return { topicId: image.topicIdByName.get(topic)!, partition, target: to };
+  });
+  return { kind: "alterReassignments", reassignments, keepsReplicationFactor: true, rebalancesFor: progress.joined };
 }
 
 function newProgress(joined: readonly NodeId[]): Progress {
@@ -164,7 +136,7 @@ function allPartitions({ topics }: MetadataImage) {
   return [...topics.values()].flatMap(({ partitions }) => partitions);
 }
 
-function whyPaused(image: MetadataImage, hasStarted: boolean): string | null {
+function whyPaused(image: MetadataImage): string | null {
   for (const node of image.nodes.values()) {
     const { nodeId, fenced } = node;
     if (fenced) return `node ${nodeId} is down`;
@@ -174,7 +146,7 @@ function whyPaused(image: MetadataImage, hasStarted: boolean): string | null {
   }
   for (const { leader, replicas, isr, reassignment } of allPartitions(image)) {
     if (reassignment !== undefined) {
-      if (!hasStarted) return "other reassignments are in progress";
+      if (!image.pendingRebalance?.hasStarted) return "other reassignments are in progress";
     } else if (leader !== NO_LEADER && isr.length < replicas.length) return "partitions are under-replicated";
   }
   return null;

@@ -1,9 +1,10 @@
+import { Scope } from "@chronik/wal/internal";
 import { beforeEach, expect, it } from "vitest";
 import { credentialsOf } from "../../metadata/credentials.ts";
 import { scramChanges } from "../../metadata/scram-credentials.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
 import { nodeHashing } from "../../nodejs/node-hashing.ts";
-import { BootstrapUsers } from "./bootstrap-users.ts";
+import { createBootstrapUsers, waitForBootstrapUsers } from "./bootstrap-users.ts";
 import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
 const MECHANISM = "SCRAM-SHA-256";
@@ -11,18 +12,20 @@ const salt = Uint8Array.from([1]);
 const admin = { name: "admin", mechanism: MECHANISM, iterations: 4096, salt, saltedPassword: salt } as const;
 
 let time: VirtualTime;
+let scope: Scope;
 let metadata: FakeMetadata;
 let logger: FakeLogger;
 let served: number;
 
 beforeEach(() => {
   time = new VirtualTime();
+  scope = new Scope(time);
   metadata = new FakeMetadata();
   logger = new FakeLogger();
   served = 0;
 });
 
-const make = (users = [admin]) => new BootstrapUsers({ users, metadata, hashing: nodeHashing, timers: time, logger });
+const optionsFor = (users = [admin]) => ({ users, metadata, hashing: nodeHashing, logger });
 const hasAdmin = () => credentialsOf(metadata.image, 0).scram(MECHANISM, "admin") !== undefined;
 const serve = () => {
   served++;
@@ -31,9 +34,8 @@ const serve = () => {
 it("creates the users once the feature level allows it, before clients are served", () => {
   const { featureLevel } = metadata.image;
   metadata.cluster.image = { ...metadata.image, featureLevel: 0 };
-  const users = make();
-  users.start();
-  users.whenCreated(serve);
+  scope.run(createBootstrapUsers(optionsFor()));
+  scope.run(waitForBootstrapUsers(optionsFor()), serve);
   expect(metadata.proposed).toEqual([]);
   metadata.change((cluster) => {
     cluster.image = { ...cluster.image, featureLevel };
@@ -51,23 +53,21 @@ it("creates no users if the cluster has ever had any", () => {
   const credential = { salt, iterations: 4096, storedKey: salt, serverKey: salt };
   metadata.cluster.do({ kind: "alterAccess", changes: scramChanges(MECHANISM, "bob", credential) });
   metadata.cluster.do({ kind: "alterAccess", changes: scramChanges(MECHANISM, "bob", null) });
-  const users = make();
-  users.start();
-  users.whenCreated(serve);
+  scope.run(createBootstrapUsers(optionsFor()));
+  scope.run(waitForBootstrapUsers(optionsFor()), serve);
   expect([served, metadata.proposed]).toEqual([1, []]);
 });
 
 it("delays clients for a limited time if the leader creates no users", () => {
-  make().whenCreated(serve);
-  make([]).whenCreated(serve);
+  scope.run(waitForBootstrapUsers(optionsFor()), serve);
+  scope.run(waitForBootstrapUsers(optionsFor([])), serve);
   expect(served).toBe(1);
   time.advance(10_000);
   expect(served).toBe(2);
   expect(logger.lines).toEqual([expect.stringContaining("have the same setting")]);
   expect(metadata.listenerCount).toBe(0);
-  const closed = make();
-  closed.whenCreated(serve);
-  closed.close();
+  scope.run(waitForBootstrapUsers(optionsFor()), serve);
+  scope.close();
   time.advance(10_000);
   expect(served).toBe(2);
 });

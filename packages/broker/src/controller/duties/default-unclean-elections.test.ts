@@ -1,4 +1,5 @@
 import { SeededRandom } from "@chronik/testkit";
+import { Scope } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { UNCLEAN_ELECTIONS } from "../../config/index.ts";
 import { ALL_NODES } from "../../metadata/image.ts";
@@ -31,17 +32,17 @@ function setup(topic: Parameters<typeof createTopic>[0] = {}) {
     addressOf: (port) => ({ host: "localhost", port }),
     network: { ask: (_address, _request, done) => void queries.push(done) },
     clock: time,
-    timers: time,
     logger,
   });
-  elections.start();
+  const scope = new Scope(time);
+  scope.run(elections.run());
   /** Lets node 3 respond to a check, and returns the pending proposals. */
   const check = (response: Uint8Array | Error = Uint8Array.of(1)) => {
     time.advance(1000);
     for (const respond of queries.splice(0)) respond(response);
     return metadata.proposed;
   };
-  return { time, metadata, cluster, logger, elections, unfence, check };
+  return { time, metadata, cluster, logger, scope, unfence, check };
 }
 
 it("requests an election only once every live node has confirmed the setting", () => {
@@ -62,7 +63,7 @@ it.each([
 
 it.each<[string, (scene: ReturnType<typeof setup>) => void]>([
   ["a node starts", ({ cluster }) => cluster.register(4)],
-  ["the controller resigns", ({ elections }) => elections.stop()],
+  ["the controller resigns", ({ scope }) => scope.close()],
   [
     "the setting is disabled cluster-wide",
     ({ cluster }) => {

@@ -4,14 +4,14 @@
  * for each offline partition that has neither a topic nor a cluster-wide value.
  *
  * Invariants:
- * - It acts only between `start` and `stop`, with at most one proposal in flight.
+ * - At most one proposal is in flight.
  * - Before each request, every unfenced node confirms that it enables the setting. A node that does not respond, such
  *   as one of an older version, prevents the request.
  */
 
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { sleep, type Task, wait } from "@chronik/wal/internal";
 import { UNCLEAN_ELECTIONS } from "../../config/index.ts";
 import {
   byTopic,
@@ -21,6 +21,7 @@ import {
   type Metadata,
   type MetadataImage,
   NO_LEADER,
+  propose,
   type TopicId,
   uncleanCandidates,
 } from "../../metadata/index.ts";
@@ -33,7 +34,7 @@ import {
   RAW_BYTES,
   sendPeerRequest,
 } from "../../peers/index.ts";
-import type { Address, Clock, Logger, PeerNetwork, Timers } from "../../ports.ts";
+import type { Address, Clock, Logger, PeerNetwork } from "../../ports.ts";
 
 const INTERVAL_MS = 500;
 /** A request ends without a leader if no candidate can read its log. Repeating it at once would flood the Raft log. */
@@ -62,7 +63,6 @@ export interface DefaultUncleanElectionsOptions {
   readonly addressOf: (node: NodeId) => Address | undefined;
   readonly network: Pick<PeerNetwork, "ask">;
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly timers: Timers;
   readonly logger: Logger;
 }
 
@@ -78,53 +78,39 @@ export class DefaultUncleanElections {
     peerHandler(UNCLEAN_DEFAULT, { handle: (_, respond) => respond(this.#options.isEnabled) }),
   ];
   readonly #options: DefaultUncleanElectionsOptions;
-  /** When each recently requested election may be requested again, by key. */
+  /** When each recently requested election may be requested again, by key. Outlasts a loss of the controller role. */
   readonly #repeatAtMs = new Map<string, number>();
   /** The last image that needed no election, which need not be scanned again. */
   #settled: MetadataImage | null = null;
-  #timer: TimerHandle | null = null;
   #hasWarned = false;
 
   constructor(options: DefaultUncleanElectionsOptions) {
     this.#options = options;
   }
 
-  /** Called once this node leads the Raft group and has applied all earlier entries. */
-  start(): void {
-    this.stop();
-    if (this.#options.isEnabled) this.#schedule();
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
-    this.#settled = null;
-  }
-
-  #schedule(): void {
-    const timer = this.#options.timers.set(INTERVAL_MS, () => this.#check(timer));
-    this.#timer = timer;
-  }
-
-  #check(timer: TimerHandle): void {
-    const { metadata, logger } = this.#options;
-    if (this.#dueElections().length === 0) {
-      this.#hasWarned = false;
-      return this.#schedule();
+  /** Runs while this node is the controller. */
+  *run(): Task {
+    if (!this.#options.isEnabled) return;
+    for (;;) {
+      yield* sleep(INTERVAL_MS);
+      if (this.#dueElections().length === 0) this.#hasWarned = false;
+      else if (yield* this.#isEnabledOnAllNodes()) yield* this.#request();
     }
+  }
+
+  *#isEnabledOnAllNodes(): Task<boolean> {
+    const { metadata, logger } = this.#options;
     const { nodes } = metadata.image;
-    this.#findUnconfirmed((unconfirmed) => {
-      if (this.#timer !== timer) return;
-      // A node that has started in the meantime may have another setting.
-      if (metadata.image.nodes !== nodes) return this.#schedule();
-      if (unconfirmed.length === 0) return this.#request(timer);
-      if (!this.#hasWarned) {
-        const message = `partitions stay offline because some nodes have not confirmed ${UNCLEAN_ELECTIONS}=true`;
-        logger.warn(message, { nodes: unconfirmed.join() });
-      }
-      this.#hasWarned = true;
-      this.#schedule();
-    });
+    const unconfirmed = yield* wait<readonly NodeId[]>((done) => this.#findUnconfirmed(done));
+    // A node that has started in the meantime may have another setting.
+    if (metadata.image.nodes !== nodes) return false;
+    if (unconfirmed.length === 0) return true;
+    if (!this.#hasWarned) {
+      const message = `partitions stay offline because some nodes have not confirmed ${UNCLEAN_ELECTIONS}=true`;
+      logger.warn(message, { nodes: unconfirmed.join() });
+    }
+    this.#hasWarned = true;
+    return false;
   }
 
   #dueElections(): Election[] {
@@ -156,17 +142,16 @@ export class DefaultUncleanElections {
     }
   }
 
-  #request(timer: TimerHandle): void {
+  *#request(): Task {
     const { metadata, clock, logger } = this.#options;
     // The operator may have disabled the setting for a topic while the nodes were queried.
     const elections = this.#dueElections();
-    if (elections.length === 0) return this.#schedule();
+    if (elections.length === 0) return;
     const command = { kind: "electLeaders", partitions: byTopic(elections), unclean: true } as const;
-    metadata.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
+    yield* propose(metadata, command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
       if (error === errorCodes.NONE) {
         for (const { key } of elections) this.#repeatAtMs.set(key, clock.monotonicMs() + REPEAT_MS);
       } else logger.warn("requesting unclean leader elections failed; retrying", { error, reason: message });
-      if (this.#timer === timer) this.#schedule();
     });
   }
 }

@@ -1,7 +1,8 @@
+import { Scope } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { delegationTokenIds, issueToken, renewToken } from "../../metadata/delegation-tokens.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
-import { ExpiredTokens } from "./expired-tokens.ts";
+import { removeExpiredTokens } from "./expired-tokens.ts";
 import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
 const HOUR_MS = 3_600_000;
@@ -23,15 +24,9 @@ it("removes expired tokens, and the remains of a token renewed after its deletio
     });
   });
   metadata.cluster.do({ kind: "alterAccess", changes: [...changes, renewToken("gone", issuedAtMs + 9 * HOUR_MS)] });
-  const expired = new ExpiredTokens({
-    metadata,
-    time,
-    timers: time,
-    logger: new FakeLogger(),
-    intervalMs: HOUR_MS,
-  });
+  const scope = new Scope(time);
+  scope.run(removeExpiredTokens({ metadata, time, logger: new FakeLogger(), intervalMs: HOUR_MS }));
   const left = () => [...delegationTokenIds(metadata.image)].sort();
-  expired.start();
   time.advance(HOUR_MS);
   metadata.commit();
   // The second token may just have been renewed, so it must stay.
@@ -39,7 +34,7 @@ it("removes expired tokens, and the remains of a token renewed after its deletio
   time.advance(HOUR_MS);
   metadata.commit();
   expect(left()).toEqual(["t2"]);
-  expired.stop();
+  scope.close();
   time.advance(9 * HOUR_MS);
   expect(metadata.proposed).toEqual([]);
 });

@@ -1,4 +1,3 @@
-import type { TimerHandle } from "@chronik/wal";
 import {
   imageDelta,
   type MetadataImage,
@@ -6,7 +5,7 @@ import {
   partitionId,
   type TopicId,
 } from "../../metadata/index.ts";
-import type { Timers } from "../../ports.ts";
+import type { Clock } from "../../ports.ts";
 
 /** How long a failure is remembered. The same as the default interval between preferred leader elections. */
 const MEMORY_MS = 300_000;
@@ -17,34 +16,36 @@ const MEMORY_MS = 300_000;
  * check, a short check interval would leave the intact replica no time to serve the partition.
  */
 export class FailedLeaders {
-  readonly #timers: Timers;
-  /** Keyed by partition and preferred leader. */
-  readonly #failures = new Map<string, { readonly isRepeated: boolean; readonly expiry: TimerHandle }>();
+  readonly #clock: Pick<Clock, "monotonicMs">;
+  /** Keyed by partition and preferred leader, in the order of expiry. */
+  readonly #failures = new Map<string, { readonly isRepeated: boolean; readonly expiresAtMs: number }>();
 
-  constructor(timers: Timers) {
-    this.#timers = timers;
+  constructor(clock: Pick<Clock, "monotonicMs">) {
+    this.#clock = clock;
   }
 
   /** Whether the preferred leader's log has recently failed twice. A log that fails once is usually repaired. */
   isRepeated(topicId: TopicId, partition: PartitionImage): boolean {
+    this.#forgetExpired();
     return this.#failures.get(keyOf(topicId, partition))?.isRepeated === true;
   }
 
   imageChanged(earlier: MetadataImage, later: MetadataImage): void {
+    this.#forgetExpired();
     for (const { topic, before, after } of imageDelta(earlier, later).partitionsChanged) {
       const preferred = after.replicas[0]!;
       if (before?.leader !== preferred || after.failed?.includes(preferred) !== true) continue;
       const id = keyOf(topic.topicId, after);
-      const previous = this.#failures.get(id);
-      previous?.expiry.cancel();
-      const expiry = this.#timers.set(MEMORY_MS, () => this.#failures.delete(id));
-      this.#failures.set(id, { isRepeated: previous !== undefined, expiry });
+      const isRepeated = this.#failures.delete(id);
+      this.#failures.set(id, { isRepeated, expiresAtMs: this.#clock.monotonicMs() + MEMORY_MS });
     }
   }
 
-  clear(): void {
-    for (const { expiry } of this.#failures.values()) expiry.cancel();
-    this.#failures.clear();
+  #forgetExpired(): void {
+    for (const [id, { expiresAtMs }] of this.#failures) {
+      if (expiresAtMs > this.#clock.monotonicMs()) return;
+      this.#failures.delete(id);
+    }
   }
 }
 

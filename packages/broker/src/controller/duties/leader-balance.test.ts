@@ -1,7 +1,8 @@
+import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import { createTopic, TOPIC_ID } from "../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
-import { LeaderBalance } from "./leader-balance.ts";
+import { balanceLeaders } from "./leader-balance.ts";
 import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
 const INTERVAL_MS = 5000;
@@ -14,7 +15,8 @@ function setup(intervalMs: number | null = INTERVAL_MS) {
   const { cluster } = metadata;
   cluster.register(1, 2, 3);
   cluster.do(createTopic({ partitionCount: 3, replicationFactor: 3 }));
-  const balance = new LeaderBalance({ metadata, timers: time, logger, intervalMs });
+  const scope = new Scope(time);
+  const start = () => scope.run(balanceLeaders({ metadata, clock: time, logger, intervalMs }));
   const leaveAndReturn = () => {
     cluster.fence(1);
     cluster.unfence(1);
@@ -24,14 +26,14 @@ function setup(intervalMs: number | null = INTERVAL_MS) {
     }
   };
   const leaders = () => cluster.topic().partitions.map(({ leader }) => leader);
-  return { time, metadata, logger, balance, leaveAndReturn, leaders };
+  return { time, metadata, logger, scope, start, leaveAndReturn, leaders };
 }
 
-describe("LeaderBalance", () => {
+describe("balanceLeaders", () => {
   it("gives leadership back once the preferred leader is in sync again", () => {
-    const { time, metadata, balance, leaveAndReturn, leaders } = setup();
+    const { time, metadata, start, leaveAndReturn, leaders } = setup();
     const before = leaders();
-    balance.start();
+    start();
     time.advance(INTERVAL_MS);
     expect(metadata.proposed).toEqual([]);
     leaveAndReturn();
@@ -46,9 +48,9 @@ describe("LeaderBalance", () => {
   });
 
   it("has one proposal in flight and checks again after its result", () => {
-    const { time, metadata, logger, balance, leaveAndReturn } = setup();
+    const { time, metadata, logger, start, leaveAndReturn } = setup();
     leaveAndReturn();
-    balance.start();
+    start();
     time.advance(3 * INTERVAL_MS);
     expect(metadata.proposed).toHaveLength(1);
     metadata.reject(7);
@@ -60,12 +62,12 @@ describe("LeaderBalance", () => {
   it("does not elect a preferred leader for five minutes after its log has failed again", () => {
     const [time, metadata] = [new VirtualTime(), new FakeMetadata()];
     metadata.cluster.register(1, 2).topicOn(1, 2);
-    const balance = new LeaderBalance({ metadata, timers: time, logger: new FakeLogger(), intervalMs: INTERVAL_MS });
+    const scope = new Scope(time);
     const handOverAndRejoin = () => {
       metadata.change((cluster) => cluster.fail(1));
       metadata.change((cluster) => cluster.changeIsr(1, 2));
     };
-    balance.start();
+    scope.run(balanceLeaders({ metadata, clock: time, logger: new FakeLogger(), intervalMs: INTERVAL_MS }));
     handOverAndRejoin();
     time.advance(INTERVAL_MS);
     metadata.commit();
@@ -76,19 +78,30 @@ describe("LeaderBalance", () => {
     time.advance(2 * INTERVAL_MS);
     metadata.commit();
     expect(metadata.cluster.partition().leader).toBe(1);
-    balance.stop();
+    scope.close();
     expect(metadata.listenerCount).toBe(0);
   });
 
-  it("does nothing when stopped or disabled", () => {
-    const { time, metadata, balance, leaveAndReturn } = setup();
+  it("logs the result of a proposal that completes after it has stopped, and does not check again", () => {
+    const { time, metadata, logger, scope, start, leaveAndReturn } = setup();
     leaveAndReturn();
-    balance.start();
-    balance.stop();
+    start();
+    time.advance(INTERVAL_MS);
+    scope.close();
+    metadata.reject(7);
+    time.advance(3 * INTERVAL_MS);
+    expect([logger.lines, metadata.proposed]).toEqual([["warn preferred leader election failed"], []]);
+  });
+
+  it("does nothing when stopped or disabled", () => {
+    const { time, metadata, scope, start, leaveAndReturn } = setup();
+    leaveAndReturn();
+    start();
+    scope.close();
     time.advance(3 * INTERVAL_MS);
     const off = setup(null);
     off.leaveAndReturn();
-    off.balance.start();
+    off.start();
     off.time.advance(3 * INTERVAL_MS);
     expect([metadata.proposed, off.metadata.proposed]).toEqual([[], []]);
   });

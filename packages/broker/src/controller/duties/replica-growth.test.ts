@@ -1,11 +1,12 @@
 import { SeededRandom } from "@chronik/testkit";
+import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import type { MetadataCommand } from "../../metadata/command.ts";
 import { LEVELS } from "../../metadata/feature-level.ts";
 import { ALL_NODES, awaitsReplicas } from "../../metadata/index.ts";
 import { createTopic, registerNode, TOPIC_ID } from "../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
-import { ReplicaGrowth } from "./replica-growth.ts";
+import { growReplicas } from "./replica-growth.ts";
 import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
 
 const INTERVAL_MS = 1000;
@@ -19,8 +20,8 @@ function setup(topic: Parameters<typeof createTopic>[0]) {
   cluster.register(1);
   cluster.do(createTopic({ partitionCount: 2, ...topic }));
   const random = new SeededRandom(1);
-  const growth = new ReplicaGrowth({ metadata, timers: time, random, logger, offsetsTopicReplicationFactor: 3 });
-  growth.start();
+  const scope = new Scope(time);
+  scope.run(growReplicas({ metadata, random, logger, offsetsTopicReplicationFactor: 3 }));
   /** Runs one check and returns the proposed replicas by partition. */
   const check = () => {
     time.advance(INTERVAL_MS);
@@ -33,7 +34,7 @@ function setup(topic: Parameters<typeof createTopic>[0]) {
       cluster.do({ kind: "changeIsr", topicId: TOPIC_ID, partition, leader, leaderEpoch, partitionEpoch, isr });
     }
   };
-  return { metadata, cluster, logger, growth, check, catchUp };
+  return { metadata, cluster, logger, scope, check, catchUp };
 }
 
 function targets(command: MetadataCommand) {
@@ -43,7 +44,7 @@ function targets(command: MetadataCommand) {
 const SMALL = { replicationFactor: 3, replicationFactorMin: 1 };
 const OFFSETS = { name: "__consumer_offsets" };
 
-describe("ReplicaGrowth", () => {
+describe("growReplicas", () => {
   it("adds replicas as nodes join, up to the desired replication factor", () => {
     const { metadata, cluster, logger, check, catchUp } = setup(SMALL);
     expect(check()).toEqual([]);
@@ -133,13 +134,13 @@ describe("ReplicaGrowth", () => {
   });
 
   it("retries a failed proposal, and does nothing once it is stopped", () => {
-    const { metadata, cluster, logger, growth, check } = setup(SMALL);
+    const { metadata, cluster, logger, scope, check } = setup(SMALL);
     cluster.register(2);
     check();
     metadata.reject(7);
     expect(logger.lines).toEqual(["warn adding replicas failed; retrying"]);
     expect(check()).toHaveLength(2);
-    growth.stop();
+    scope.close();
     metadata.reject(7);
     expect(check()).toEqual([]);
   });

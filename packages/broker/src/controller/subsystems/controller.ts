@@ -2,16 +2,16 @@ import { membersOf, type NodeId } from "@chronik/raft-core";
 import { FINALIZE_DELAY_MS } from "../../config/index.ts";
 import { logIgnoredConfigs } from "../../metadata/index.ts";
 import { authorizerOf } from "../../security/index.ts";
-import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
-import { AutoRebalance } from "../duties/auto-rebalance.ts";
-import { BootstrapUsers } from "../duties/bootstrap-users.ts";
+import type { Lifetime, NodeContext, Subsystem } from "../../subsystem/index.ts";
+import { rebalanceAfterJoins } from "../duties/auto-rebalance.ts";
+import { createBootstrapUsers, waitForBootstrapUsers } from "../duties/bootstrap-users.ts";
 import { Controller } from "../duties/controller.ts";
 import { ControllerPlacement } from "../duties/controller-placement.ts";
 import { DefaultUncleanElections } from "../duties/default-unclean-elections.ts";
-import { ExpiredTokens } from "../duties/expired-tokens.ts";
+import { removeExpiredTokens } from "../duties/expired-tokens.ts";
 import { FeatureUpgrade } from "../duties/feature-upgrade.ts";
-import { LeaderBalance } from "../duties/leader-balance.ts";
-import { ReplicaGrowth } from "../duties/replica-growth.ts";
+import { balanceLeaders } from "../duties/leader-balance.ts";
+import { growReplicas } from "../duties/replica-growth.ts";
 import { addControllerHandlers } from "../handlers/add-handlers.ts";
 import type { ReplicaConditionSource } from "../handlers/reassignments/ports.ts";
 import type { ClusterServices, CreationServices } from "../handlers/services.ts";
@@ -28,98 +28,82 @@ interface ControllerInputs {
   readonly scrubber: { readonly conditions: ReplicaConditionSource };
 }
 
-/** In the order in which they start and stop. */
-type Duties = {
-  readonly leaderBalance: LeaderBalance;
-  readonly replicaGrowth: ReplicaGrowth;
-  readonly uncleanElections: DefaultUncleanElections;
-  readonly autoRebalance: AutoRebalance;
-  readonly featureUpgrade: FeatureUpgrade;
-  readonly bootstrapUsers: BootstrapUsers;
-  readonly expiredTokens: ExpiredTokens;
-};
-
 export interface ControllerSubsystem extends Subsystem {
   readonly controller: Controller;
   readonly placement: ControllerPlacement;
-  readonly duties: Duties;
+  readonly featureUpgrade: FeatureUpgrade;
+  /** Calls back, possibly synchronously, once the cluster's first users exist or the wait for them has timed out. */
+  whenUsersCreated(done: () => void): void;
 }
 
 /** What the leader of the metadata log does for the cluster, the APIs that change it, and the log of changes. */
 export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs): ControllerSubsystem {
   const { services, log, connections, links } = inputs;
   const { conditions: replicaConditions } = inputs.scrubber;
-  const self = node.options.nodeId;
+  const { ports, options, config } = node;
+  const { metadata } = log;
+  const self = options.nodeId;
   const placement = new ControllerPlacement({
-    ...node.ports,
+    ...ports,
     self,
     loop: log.loop,
     connectedNodes: () => membersOf(services.quorum.configuration).filter((id) => id !== self && links.isUp(id)),
     hasDisconnected: (id) => connections.brokenAtMs(id) !== undefined,
-    isFenced: (id) => log.metadata.image.nodes.get(id)?.fenced !== false,
-    isStalled: (id) => log.metadata.image.nodes.get(id)?.diskStalled === true,
+    isFenced: (id) => metadata.image.nodes.get(id)?.fenced !== false,
+    isStalled: (id) => metadata.image.nodes.get(id)?.diskStalled === true,
     addressOf: services.addressOf,
   });
   const controller = makeController(node, inputs, placement);
-  const duties = makeDuties(node, inputs);
+  const featureUpgrade = makeFeatureUpgrade(node, inputs);
+  const shared = { ...ports, metadata };
+  const uncleanElections = new DefaultUncleanElections({
+    ...shared,
+    self,
+    isEnabled: options.uncleanElections === true,
+    addressOf: services.addressOf,
+  });
+  const bootstrapUsers = { ...shared, hashing: ports.hashing, users: options.bootstrapUsers ?? [] };
+  let open: Lifetime;
   return {
     controller,
     placement,
-    duties,
+    featureUpgrade,
+    whenUsersCreated: (done) => open.run(waitForBootstrapUsers(bootstrapUsers), done),
     addHandlers: (add) => addControllerHandlers(add, { ...services, replicaConditions }, authorizerOf(services)),
-    peerHandlers: [...placement.peerHandlers, ...duties.uncleanElections.peerHandlers],
+    peerHandlers: [...placement.peerHandlers, ...uncleanElections.peerHandlers],
     onMetadata({ before, after, delta }) {
       log.changeLog.imageChanged(before, after, delta);
-      logIgnoredConfigs(node.ports.logger, { before, after }, delta);
+      logIgnoredConfigs(ports.logger, { before, after }, delta);
     },
-    whileOpen: (lifetime) => lifetime.onEnd(() => duties.bootstrapUsers.close()),
+    whileOpen(lifetime) {
+      open = lifetime;
+    },
     whileController(lifetime) {
       lifetime.onEnd(() => controller.stop());
       controller.start(log.loop.basicStatus().term);
-      lifetime.keep(...Object.values(duties), services.quorum.keeper);
+      lifetime.run(balanceLeaders({ ...shared, intervalMs: options.leaderImbalanceCheckIntervalMs }));
+      lifetime.run(growReplicas({ ...shared, offsetsTopicReplicationFactor: options.offsetsTopicReplicationFactor }));
+      lifetime.run(uncleanElections.run());
+      lifetime.run(rebalanceAfterJoins({ ...shared, config: () => config.autoRebalance }));
+      lifetime.keep(featureUpgrade);
+      lifetime.run(createBootstrapUsers(bootstrapUsers));
+      const tokenCheckMs = options.delegationTokens?.checkIntervalMs;
+      lifetime.run(removeExpiredTokens({ ...shared, time: services.retentionTime, intervalMs: tokenCheckMs }));
+      lifetime.keep(services.quorum.keeper);
     },
   };
 }
 
-function makeDuties({ ports, options, config }: NodeContext, { services, log }: ControllerInputs): Duties {
-  const { metadata, loop } = log;
-  const { clock, timers, random, logger } = ports;
-  const { nodeId, incarnation, offsetsTopicReplicationFactor } = options;
-  return {
-    leaderBalance: new LeaderBalance({ metadata, timers, logger, intervalMs: options.leaderImbalanceCheckIntervalMs }),
-    replicaGrowth: new ReplicaGrowth({ metadata, timers, random, logger, offsetsTopicReplicationFactor }),
-    uncleanElections: new DefaultUncleanElections({
-      ...ports,
-      self: nodeId,
-      isEnabled: options.uncleanElections === true,
-      metadata,
-      addressOf: services.addressOf,
-    }),
-    autoRebalance: new AutoRebalance({ ...ports, metadata, config: () => config.autoRebalance }),
-    featureUpgrade: new FeatureUpgrade({
-      nodeId,
-      incarnation,
-      metadata,
-      loop,
-      supportedLevels: () => services.quorum.supportedLevels(),
-      delayMs: options.finalizeDelayMs ?? FINALIZE_DELAY_MS,
-      clock,
-      timers,
-      logger,
-    }),
-    bootstrapUsers: new BootstrapUsers({
-      ...ports,
-      hashing: ports.hashing,
-      users: options.bootstrapUsers ?? [],
-      metadata,
-    }),
-    expiredTokens: new ExpiredTokens({
-      ...ports,
-      time: services.retentionTime,
-      metadata,
-      intervalMs: options.delegationTokens?.checkIntervalMs,
-    }),
-  };
+function makeFeatureUpgrade({ ports, options }: NodeContext, { services, log }: ControllerInputs): FeatureUpgrade {
+  return new FeatureUpgrade({
+    ...ports,
+    nodeId: options.nodeId,
+    incarnation: options.incarnation,
+    metadata: log.metadata,
+    loop: log.loop,
+    supportedLevels: () => services.quorum.supportedLevels(),
+    delayMs: options.finalizeDelayMs ?? FINALIZE_DELAY_MS,
+  });
 }
 
 function makeController(
