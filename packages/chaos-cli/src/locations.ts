@@ -38,14 +38,13 @@ export class Locations {
 
   add(problem: string, { topic, partition, offset = -1 }: RecordPosition): void {
     const key = JSON.stringify([problem, topic, partition]);
-    const entry = this.#entries.get(key) ?? {
+    const entry = this.#entries.getOrInsertComputed(key, () => ({
       problem,
       topic: topic ?? null,
       partition,
       offsets: new Set<number>(),
       unknownOffsets: 0,
-    };
-    this.#entries.set(key, entry);
+    }));
     if (offset >= 0) entry.offsets.add(offset);
     else entry.unknownOffsets++;
   }

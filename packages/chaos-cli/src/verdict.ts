@@ -250,11 +250,7 @@ const LABELS = {
 } as const;
 
 function setOf(partitions: Map<number, IdSet>, partition: number): IdSet {
-  const known = partitions.get(partition);
-  if (known !== undefined) return known;
-  const ids = new IdSet();
-  partitions.set(partition, ids);
-  return ids;
+  return partitions.getOrInsertComputed(partition, () => new IdSet());
 }
 
 function ascending(ids: readonly number[]): number[] {

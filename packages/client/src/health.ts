@@ -46,8 +46,8 @@ function mergeNodes(findings: readonly HealthFinding[]): HealthFinding[] {
   for (const finding of findings) {
     const [, text = "", node] = (!finding.isProblem && /^(.*) \(node (\d+)\)$/.exec(finding.message)) || [];
     const key = node === undefined ? finding : JSON.stringify({ ...finding, message: text });
-    if (!groups.has(key)) groups.set(key, { first: finding, text, nodes: [] });
-    if (node !== undefined) groups.get(key)!.nodes.push(node);
+    const group = groups.getOrInsert(key, { first: finding, text, nodes: [] });
+    if (node !== undefined) group.nodes.push(node);
   }
   return Array.from(groups.values(), ({ first, text, nodes }) =>
     nodes.length < 2 ? first : { ...first, message: `${text} (nodes ${nodes.join(", ")})` },

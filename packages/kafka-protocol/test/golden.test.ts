@@ -20,7 +20,7 @@ import {
   transactionLogKey,
   uuidFromBase64,
 } from "../src/index.ts";
-import { codecs, fromKafkaJson, type GoldenVector, goldenVectors, toHex } from "./support/golden.ts";
+import { codecs, fromKafkaJson, goldenVectors, toHex } from "./support/golden.ts";
 
 /** Keys that Kafka writes with a two-byte kind before them, which the vectors do not contain. */
 const keyCodecs = new Map<
@@ -46,13 +46,7 @@ const keyCodecs = new Map<
   ["TransactionLogKey", { kind: 0, codec: transactionLogKey }],
 ]);
 
-const byMessage = group(goldenVectors);
-
-function group(vectors: readonly GoldenVector[]): Map<string, GoldenVector[]> {
-  const groups = new Map<string, GoldenVector[]>();
-  for (const vector of vectors) groups.set(vector.message, [...(groups.get(vector.message) ?? []), vector]);
-  return groups;
-}
+const byMessage = Map.groupBy(goldenVectors, (vector) => vector.message);
 
 describe("what Kafka's Java library writes", () => {
   const messages = [...byMessage.keys()].filter((message) => !keyCodecs.has(message));

@@ -240,9 +240,7 @@ export class FailedJobs {
   }
 
   #writerOf(topic: string): FailureWriter {
-    const writer = this.#writers.get(topic) ?? new FailureWriter(this.#cluster, topic);
-    this.#writers.set(topic, writer);
-    return writer;
+    return this.#writers.getOrInsertComputed(topic, () => new FailureWriter(this.#cluster, topic));
   }
 
   #report(what: string, failure: unknown): void {

@@ -69,8 +69,10 @@ export class FailureWriter {
   async #send(record: SentRecord, compression: "none" | "gzip", deadlineMs: number): Promise<void> {
     const id = `${compression}:${deadlineMs}`;
     const options = { deadlineMs, createsTopic: false };
-    const sender = this.#senders.get(id) ?? new RecordSender(this.#cluster, this.#topic, compression, options);
-    this.#senders.set(id, sender);
+    const sender = this.#senders.getOrInsertComputed(
+      id,
+      () => new RecordSender(this.#cluster, this.#topic, compression, options),
+    );
     await sender.send(record);
   }
 }

@@ -59,7 +59,7 @@ export class EvictionQueue<Item> {
 }
 
 function addTo<Key, Value>(sets: Map<Key, Set<Value>>, key: Key, value: Value): void {
-  sets.set(key, (sets.get(key) ?? new Set<Value>()).add(value));
+  sets.getOrInsertComputed(key, () => new Set()).add(value);
 }
 
 function deleteFrom<Key, Value>(sets: Map<Key, Set<Value>>, key: Key, value: Value): void {

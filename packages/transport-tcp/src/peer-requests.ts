@@ -102,8 +102,7 @@ export class PeerRequests {
   }
 
   #freed(connection: RequestConnection, key: string): void {
-    const free = this.#free.get(key) ?? [];
-    this.#free.set(key, free);
+    const free = this.#free.getOrInsert(key, []);
     free.push(connection);
     if (free.length > FREE_MAX) free[0]!.destroy(new TransportError("closed", "no longer needed"));
   }

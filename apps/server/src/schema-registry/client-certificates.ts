@@ -20,9 +20,7 @@ export class ClientCertificates {
 
   /** Returns the client's certificate, if the handshake has verified one. */
   of(socket: TLSSocket): Presented {
-    const presented = this.#known.get(socket) ?? this.#read(socket);
-    this.#known.set(socket, presented);
-    return presented;
+    return this.#known.getOrInsertComputed(socket, () => this.#read(socket));
   }
 
   #read(socket: TLSSocket): Presented {

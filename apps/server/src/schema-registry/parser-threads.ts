@@ -62,8 +62,7 @@ export class ParserThreads {
   /** @param resource Resources take turns, so that many tasks of one do not delay the others. */
   readonly run = (task: SchemaTask, resource: string): Promise<TaskResult> =>
     new Promise((resolve, reject) => {
-      const queue = this.#queues.get(resource) ?? [];
-      this.#queues.set(resource, queue);
+      const queue = this.#queues.getOrInsert(resource, []);
       queue.push({ task, deadline: performance.now() + this.#timeouts.queueMs, resolve, reject });
       this.#dispatch();
     });

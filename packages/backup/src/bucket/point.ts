@@ -90,13 +90,10 @@ export class Point {
   }
 
   chain(key: string): Chain {
-    let chain = this.#chains.get(key);
-    if (chain === undefined) {
+    return this.#chains.getOrInsertComputed(key, () => {
       const line = this.lines.get(key);
-      chain = line === undefined ? emptyChain(0) : decodeChain(line);
-      this.#chains.set(key, chain);
-    }
-    return chain;
+      return line === undefined ? emptyChain(0) : decodeChain(line);
+    });
   }
 
   *image(bucket: Bucket): Task<MetadataImage> {

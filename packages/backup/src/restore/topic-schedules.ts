@@ -66,8 +66,7 @@ export function deliveryDetector(compression: Decompression): (batch: Batch) => 
   return ({ header: { attributes, producerId, producerEpoch, recordsCount }, bytes }) => {
     if (producerId === NO_PRODUCER_ID || producerEpoch !== 0 || isTransactionalBatch(attributes)) return false;
     if (recordsCount === 0) return false;
-    if (!known.has(producerId)) known.set(producerId, hasDueTimes(bytes, compression));
-    return known.get(producerId)!;
+    return known.getOrInsertComputed(producerId, () => hasDueTimes(bytes, compression));
   };
 }
 

@@ -51,8 +51,7 @@ export function* verifyLogs(
 ): Task<Damage[]> {
   const results = yield* mapChains(logs, function* ({ topic, partition, point, chain }, aheadFactor): Task<Damage[]> {
     const key = `${topic}-${partition}`;
-    const state = progress.get(key) ?? { offset: chain.startOffset, readBytes: 0, damage: [] };
-    progress.set(key, state);
+    const state = progress.getOrInsertComputed(key, () => ({ offset: chain.startOffset, readBytes: 0, damage: [] }));
     while (state.offset < chain.endOffset) {
       const reader = new ChainReader(bucket, chain, state.offset, aheadFactor);
       const error = yield* attempt(readToEnd(bucket, reader, state, onRead));

@@ -20,7 +20,7 @@ export function withoutProducers(
   const aborts = [...abortsIn(stored), ...span.aborts, ...unfinished];
   const byProducer = new Map<number, Abort[]>();
   for (const abort of aborts.toSorted((one, other) => other[2] - one[2])) {
-    if (!byProducer.get(abort[0])?.push(abort)) byProducer.set(abort[0], [abort]);
+    byProducer.getOrInsert(abort[0], []).push(abort);
   }
   return ({ header, bytes }) => {
     const { attributes, baseOffset, producerId, recordsCount } = header;

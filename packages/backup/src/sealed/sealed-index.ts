@@ -39,8 +39,7 @@ export function encodeSealed(sealed: SealedIndex, home: Home): SealedRecords {
 }
 
 function storedIndexOf(sealed: SealedRecords): StoredIndex {
-  if (!decoded.has(sealed)) decoded.set(sealed, JSON.parse(sealed.index) as StoredIndex);
-  return decoded.get(sealed)!;
+  return decoded.getOrInsertComputed(sealed, () => JSON.parse(sealed.index) as StoredIndex);
 }
 
 /** @param directory The directory of the cluster that reads the index. */

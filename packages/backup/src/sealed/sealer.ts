@@ -70,14 +70,14 @@ export class Sealer {
 
   #locked<Value>(partition: Partition, make: (change: SealedChange) => Task<Value>): Task<Value> {
     const node = this.#node;
-    if (!this.#locks.has(partition)) this.#locks.set(partition, new Semaphore(1));
+    const lock = this.#locks.getOrInsertComputed(partition, () => new Semaphore(1));
     // The commit checks again. This check keeps a node with a missing mount from filling its disk with uploads.
     const checkStore = () => this.checkStore();
     function* run(): Task<Value> {
       yield* checkStore();
       return yield* make(new SealedChange(node, partition));
     }
-    return this.#locks.get(partition)!.run(run());
+    return lock.run(run());
   }
 
   /** Seals records until the offset is reached, if their transactions have ended. Returns whether it is. */

@@ -322,8 +322,7 @@ export class ConsumerReads {
   }
 
   #cursorOf(fetch: RemoteFetch, partition: Partition, source: Source, offset: number): Cursor {
-    const consumer = this.#consumers.get(fetch.consumer) ?? this.#createConsumer(partition, offset);
-    this.#consumers.set(fetch.consumer, consumer);
+    const consumer = this.#consumers.getOrInsertComputed(fetch.consumer, () => this.#createConsumer(partition, offset));
     if (consumer.fetch !== fetch) this.#beginTurn(consumer, fetch);
     consumer.fetchedMs = this.#nowMs();
     this.#poll();

@@ -39,8 +39,12 @@ export class Bases {
   resume(log: CutLog, first: Chain, round: number, nowMs: number): Chain | null {
     const { partition } = log;
     const { leadingSinceEpoch, replica } = partition;
-    const base = this.#bases.get(partition) ?? { round, leadingSinceEpoch, chain: null, grownMs: this.#monotonicMs() };
-    this.#bases.set(partition, base);
+    const base = this.#bases.getOrInsertComputed(partition, () => ({
+      round,
+      leadingSinceEpoch,
+      chain: null,
+      grownMs: this.#monotonicMs(),
+    }));
     partition.isCompactionHeld = true;
     if (replica.compacted.isRunning) return null;
     return base.chain === null ? first : log.validPart({ ...base.chain, leaderEpoch: log.leaderEpoch }, nowMs);

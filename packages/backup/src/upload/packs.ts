@@ -34,8 +34,12 @@ export class Packs {
 
   /** Takes ownership of the chunks. The extent is stored only once {@link flush} has succeeded. */
   *add(group: string, { chunks, crc }: Pick<Run, "chunks" | "crc">): Task<Extent> {
-    const pack = this.#open.get(group) ?? { object: this.#newName(), chunks: [], size: 0, crc: 0 };
-    this.#open.set(group, pack);
+    const pack = this.#open.getOrInsertComputed(group, () => ({
+      object: this.#newName(),
+      chunks: [],
+      size: 0,
+      crc: 0,
+    }));
     const position = pack.size;
     for (const chunk of chunks) {
       pack.chunks.push(chunk);

@@ -111,8 +111,7 @@ export function locateSubjects(
 /** Finds the acknowledged schemas that some node lacks, and the ids that were seen with more than one schema. */
 async function audit({ subjects, acked }: Registrations, urls: readonly string[], signal: AbortSignal) {
   const schemasById = new Map<number, Set<string>>();
-  const note = (id: number, schema: string) =>
-    schemasById.set(id, (schemasById.get(id) ?? new Set<string>()).add(schema));
+  const note = (id: number, schema: string) => schemasById.getOrInsertComputed(id, () => new Set()).add(schema);
   const lostSubjects: string[] = [];
   for (const subject of subjects) {
     const limits = { what: `subject ${subject} to be readable`, timeoutMs: TIMEOUT_MS, signal };

@@ -67,8 +67,7 @@ export class TransactionAudit {
     if (input < (this.#last.get(key) ?? 0)) note("reordered", `${subject} is out of order`);
     this.#last.set(key, input);
     const copies = this.#copiesOf(producer);
-    const copy = copies.get(input) ?? { attempt, parts: 0, offsets: [] };
-    copies.set(input, copy);
+    const copy = copies.getOrInsertComputed(input, () => ({ attempt, parts: 0, offsets: [] }));
     const bit = 1 << part.part;
     if (copy.attempt !== attempt) note("duplicated", `${subject} is duplicated, also from attempt ${copy.attempt}`);
     else if ((copy.parts & bit) !== 0) note("duplicated", `${subject} is duplicated`);
@@ -141,11 +140,7 @@ export class TransactionAudit {
   }
 
   #copiesOf(producer: number): Map<number, Copy> {
-    const known = this.#copies.get(producer);
-    if (known !== undefined) return known;
-    const copies = new Map<number, Copy>();
-    this.#copies.set(producer, copies);
-    return copies;
+    return this.#copies.getOrInsertComputed(producer, () => new Map());
   }
 }
 

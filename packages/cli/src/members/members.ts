@@ -102,8 +102,7 @@ async function readPartitions(cluster: Cluster): Promise<Map<number, string[]>> 
   for (const { name, partitions } of topics) {
     for (const { partitionIndex, replicaNodes } of partitions) {
       for (const node of replicaNodes) {
-        if (!held.has(node)) held.set(node, []);
-        held.get(node)!.push(`${name}-${partitionIndex}`);
+        held.getOrInsert(node, []).push(`${name}-${partitionIndex}`);
       }
     }
   }

@@ -48,17 +48,14 @@ const indexes = new WeakMap<Cluster, Map<string, { readonly index: OutcomeIndex;
 
 /** Returns the index that the users of one client share. */
 export function outcomeIndexOf(cluster: Cluster, queue: QueueName): OutcomeIndex {
-  const own = indexes.get(cluster) ?? new Map();
-  indexes.set(cluster, own);
+  const own = indexes.getOrInsertComputed(cluster, () => new Map());
   const key = JSON.stringify([queue.topic, queue.group]);
-  if (!own.has(key)) {
-    own.set(key, {
-      index: new OutcomeIndex(cluster, queue),
-      timer: deleteWhenIdle(new WeakRef(own), key),
-    });
-  }
-  own.get(key).timer.refresh();
-  return own.get(key).index;
+  const { index, timer } = own.getOrInsertComputed(key, () => ({
+    index: new OutcomeIndex(cluster, queue),
+    timer: deleteWhenIdle(new WeakRef(own), key),
+  }));
+  timer.refresh();
+  return index;
 }
 
 /** The timer must not keep the index of a client that is no longer used, as the console has one for each request. */

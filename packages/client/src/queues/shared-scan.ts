@@ -26,10 +26,11 @@ export class SharedScan<Query, Result> {
     scan: (queries: readonly Query[]) => Promise<Result>,
   ): Promise<Result> {
     const key = JSON.stringify(subject);
-    const lines = this.#lines.get(cluster) ?? new Map<string, Line<Query, Result>>();
-    const queries: Query[] = [];
-    const line = lines.get(key) ?? { queries, pass: new FreshRead(() => scan(queries.splice(0))), pendingCount: 0 };
-    this.#lines.set(cluster, lines.set(key, line));
+    const lines = this.#lines.getOrInsertComputed(cluster, () => new Map());
+    const line = lines.getOrInsertComputed(key, () => {
+      const queries: Query[] = [];
+      return { queries, pass: new FreshRead(() => scan(queries.splice(0))), pendingCount: 0 };
+    });
     line.queries.push(query);
     line.pendingCount++;
     return line.pass.get().finally(() => {

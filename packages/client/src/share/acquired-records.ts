@@ -28,8 +28,7 @@ export function* splitAcquired(bytes: Uint8Array, ranges: readonly AcquiredRange
       const first = Math.max(header.baseOffset, next);
       const last = Math.min(header.baseOffset + header.lastOffsetDelta, lastOffset);
       if (first > last) continue;
-      const records = decoded.get(position) ?? decode(bytes, position);
-      decoded.set(position, records);
+      const records = decoded.getOrInsertComputed(position, () => decode(bytes, position));
       const parts: Acquired[] = Array.isArray(records)
         ? records
             .filter(({ offset }) => offset >= first && offset <= last)

@@ -21,7 +21,7 @@ export async function readReplicaSizes(cluster: Cluster): Promise<ReplicaSizes> 
   const found = await Promise.all(brokers.map((broker) => sizesOn(cluster, broker)));
   const sizes = new Map<string, Map<number, number>>();
   for (const [index, broker] of brokers.entries()) {
-    for (const [key, bytes] of found[index]!) sizes.set(key, (sizes.get(key) ?? new Map()).set(broker, bytes));
+    for (const [key, bytes] of found[index]!) sizes.getOrInsertComputed(key, () => new Map()).set(broker, bytes);
   }
   return sizes;
 }

@@ -47,8 +47,7 @@ function readFile(path: string, topics: Map<string, DescribedTopic>): void {
   let hasTopic = false;
   const topicNamed = (name: string): DescribedTopic => {
     hasTopic = true;
-    if (!topics.has(name)) topics.set(name, { overrides: new Map(), inherited: new Map(), inSync: new Map() });
-    return topics.get(name)!;
+    return topics.getOrInsertComputed(name, () => ({ overrides: new Map(), inherited: new Map(), inSync: new Map() }));
   };
   const lines = readKafkaText(path).split("\n");
   for (const [index, text] of lines.entries()) {
@@ -105,11 +104,10 @@ function setOnce(
   configs: Map<string, string>,
   { name, value, origin }: { readonly name: string; readonly value: string; readonly origin: string },
 ): void {
-  const earlier = configs.get(name) ?? value;
+  const earlier = configs.getOrInsert(name, value);
   if (earlier !== value) {
     throw new UsageError(`${origin}: ${name}=${value} contradicts ${name}=${earlier} for the same topic; remove one`);
   }
-  configs.set(name, value);
 }
 
 function unrecognized(text: string, origin: string): UsageError {

@@ -133,15 +133,11 @@ export class Outcomes<Result> {
   #waitsOf(named: string | null): JobWaits {
     // The group's first worker may be about to start.
     const locator = async () => this.#locatorOf(await this.#admin.knownQueue(named, "NOT_NOW"));
-    const waits = this.#waits.get(named) ?? new JobWaits(this.#cluster, locator, this.#timeoutMs);
-    this.#waits.set(named, waits);
-    return waits;
+    return this.#waits.getOrInsertComputed(named, () => new JobWaits(this.#cluster, locator, this.#timeoutMs));
   }
 
   #locatorOf(queue: QueueName): JobLocator {
-    const locator = this.#locators.get(queue.group) ?? new JobLocator(this.#cluster, queue);
-    this.#locators.set(queue.group, locator);
-    return locator;
+    return this.#locators.getOrInsertComputed(queue.group, () => new JobLocator(this.#cluster, queue));
   }
 }
 

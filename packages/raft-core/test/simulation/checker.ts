@@ -123,11 +123,12 @@ export class Checker {
   stepped(status: Status, log: LogReader): void {
     this.witnesses.stepped(status);
     const { id, commit, term, role } = status;
-    let incarnation = this.#incarnations.get(id);
-    if (incarnation === undefined) {
-      incarnation = { commit: 0, compared: 0, term: 0, role: "follower" };
-      this.#incarnations.set(id, incarnation);
-    }
+    const incarnation = this.#incarnations.getOrInsertComputed(id, () => ({
+      commit: 0,
+      compared: 0,
+      term: 0,
+      role: "follower",
+    }));
     if (commit < incarnation.commit) throw new Violation(`the commit of node ${id} went back`);
     if (term < incarnation.term) throw new Violation(`the term of node ${id} went back`);
     if (commit > status.lastIndex) throw new Violation(`node ${id} committed beyond its last index`);

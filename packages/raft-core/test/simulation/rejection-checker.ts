@@ -18,12 +18,7 @@ export class RejectionChecker {
     if (message.kind !== "appendRequest" && message.kind !== "installSnapshotRequest") return;
     const at = message.kind === "appendRequest" ? message.prevLogIndex : message.snapshotIndex;
     if (message.term >= status.term && at < status.commit) return;
-    let rejectable = this.#rejectable.get(status.id);
-    if (rejectable === undefined) {
-      rejectable = new Set();
-      this.#rejectable.set(status.id, rejectable);
-    }
-    rejectable.add(at);
+    this.#rejectable.getOrInsertComputed(status.id, () => new Set()).add(at);
   }
 
   sent(message: Message): void {

@@ -42,8 +42,7 @@ export class Trace {
   /** Records an event. `text` is called only when recording. */
   note(at: number, node: NodeId, text: () => string): void {
     if (!this.recording) return;
-    const events = this.#events.get(node) ?? [];
-    this.#events.set(node, events);
+    const events = this.#events.getOrInsert(node, []);
     events.push({ event: { at, node, text: text() }, order: this.#order++ });
     if (events.length > EVENTS_PER_NODE_MAX) events.shift();
   }

@@ -41,8 +41,8 @@ function readRequested(call: Call): Schema {
   const references = requested.references.map(({ name, subject: qualified, version }) => {
     const subject = readSubject(qualified);
     if (version !== LATEST) return { name, subject, version };
-    if (!latest.has(subject)) latest.set(subject, findVersion(call.state, subject, LATEST, false)?.version ?? LATEST);
-    return { name, subject, version: latest.get(subject)! };
+    const findLatest = () => findVersion(call.state, subject, LATEST, false)?.version ?? LATEST;
+    return { name, subject, version: latest.getOrInsertComputed(subject, findLatest) };
   });
   const schema = { ...requested, references };
   call.authorizeReferences(schema, "the schema");

@@ -181,13 +181,10 @@ const referenceSetDigestOf = cachedDigest((references: Schema["references"]) =>
 /** Every attempt of a request compares every version, so each immutable value is converted to JSON only once. */
 function cachedDigest<Value extends object>(convert: (value: Value) => object): (value: Value) => string {
   const digests = new WeakMap<Value, string>();
-  return (value) => {
-    const digest =
-      digests.get(value) ??
+  return (value) =>
+    digests.getOrInsertComputed(value, () =>
       createHash("sha256")
         .update(JSON.stringify(convert(value)))
-        .digest("base64");
-    digests.set(value, digest);
-    return digest;
-  };
+        .digest("base64"),
+    );
 }

@@ -41,8 +41,7 @@ async function findAliases(call: Call, prefix: string): Promise<Map<string, stri
   );
   const aliases = new Map<string, string[]>();
   for (const { subject, target } of await call.readable(all.sort((a, b) => (a.subject < b.subject ? -1 : 1)))) {
-    if (!aliases.has(target)) aliases.set(target, []);
-    aliases.get(target)!.push(subject);
+    aliases.getOrInsert(target, []).push(subject);
   }
   return aliases;
 }

@@ -10,7 +10,7 @@ export type Units = ReadonlyMap<string, ReadonlySet<string>>;
 /** Returns empty units, and the decode option that fills them. */
 export function collectUnits(): { readonly units: Units; readonly onUnit: NonNullable<DecodeOptions["onUnit"]> } {
   const units = new Map<string, Set<string>>();
-  return { units, onUnit: (path, unit) => void units.set(path, (units.get(path) ?? new Set<string>()).add(unit)) };
+  return { units, onUnit: (path, unit) => void units.getOrInsert(path, new Set()).add(unit) };
 }
 
 /** @throws InvalidDataError if a field of `result` has another unit than the same field of `source`. */

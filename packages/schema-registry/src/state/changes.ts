@@ -15,7 +15,7 @@ export function describeChanges(records: readonly LogRecord[]): string[] {
     const value = record.value && parseFields(textOf(record.value)!, "value");
     const resource = typeof subject === "string" ? `subject ${subject}` : "registry";
     if (keytype === "SCHEMA" && value === null) {
-      removed.set(resource, (removed.get(resource) ?? new Set<number>()).add(version as number));
+      removed.getOrInsertComputed(resource, () => new Set()).add(version as number);
     } else if (keytype !== "NOOP" && !(keytype === "DELETE_SUBJECT" && value === null)) {
       changes.push(`${resource}: ${describeChange(String(keytype), value)}`);
     }

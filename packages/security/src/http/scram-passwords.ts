@@ -43,7 +43,7 @@ export class ScramPasswords {
   /** @throws Error if too many checks are waiting, and the client's address has the most of them. */
   verify(check: PasswordCheck, address: string): Promise<boolean> {
     return new Promise((resolve, reject) => {
-      this.#waiting.set(address, [...(this.#waiting.get(address) ?? []), { check, resolve, reject }]);
+      this.#waiting.getOrInsert(address, []).push({ check, resolve, reject });
       this.#rejectExcess();
       if (!this.#isWorking) void this.#work();
     });

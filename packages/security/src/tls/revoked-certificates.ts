@@ -22,9 +22,8 @@ export class RevokedCertificates {
       const [_algorithm, issuer, ...rest] = fields.slice(fields[0]!.tag === INTEGER ? 1 : 0);
       const entries = rest.find(({ tag }) => tag === SEQUENCE);
       if (entries === undefined) continue;
-      const serialNumbers = this.#serialNumbers.get(issuerKey(issuer!)) ?? new Set<string>();
+      const serialNumbers = this.#serialNumbers.getOrInsert(issuerKey(issuer!), new Set());
       for (const entry of parts(entries)) serialNumbers.add(hex(one(entry.content)));
-      this.#serialNumbers.set(issuerKey(issuer!), serialNumbers);
     }
   }
 

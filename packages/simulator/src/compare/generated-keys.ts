@@ -34,7 +34,7 @@ function namesOf(items: readonly Item[], parents: readonly string[]): Map<string
   for (const path of items.flatMap((item) => [...withoutKeys(item, parents).fields.keys()])) {
     for (const { 0: name, index } of path.matchAll(/(?<=\.)[^.[]*/g)) {
       const parent = path.slice(0, index);
-      names.set(parent, (names.get(parent) ?? new Set<string>()).add(name));
+      names.getOrInsertComputed(parent, () => new Set()).add(name);
     }
   }
   return names;

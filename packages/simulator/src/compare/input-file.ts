@@ -40,12 +40,12 @@ export function readInput(files: string | readonly string[], defaults: { readonl
         if ("value" in line || "valueBase64" in line) {
           const { topic = parse(file).name } = line;
           if (typeof topic !== "string") throw new TypeError(`${place} has a topic that is not a string`);
-          append(topics, topic, recordOf(place, source));
+          topics.getOrInsert(topic, []).push(recordOf(place, source));
         } else {
           const request = requestOf(place, line, source);
           const { to = defaults.to } = line;
           if (typeof to !== "string") throw new TypeError(`${place} must name a process, as in "to":"api"`);
-          append(requests, to, request);
+          requests.getOrInsert(to, []).push(request);
         }
       } catch (cause) {
         throw cause instanceof BadInput ? new TypeError(cause.message, { cause }) : cause;
@@ -111,9 +111,4 @@ function requestOf(place: string, line: Line, source: string): InputRequest {
 
 function isLine(value: unknown): value is Line {
   return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-function append<Value>(lists: Map<string, Value[]>, name: string, value: Value): void {
-  if (!lists.has(name)) lists.set(name, []);
-  lists.get(name)!.push(value);
 }

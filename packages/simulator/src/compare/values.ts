@@ -36,10 +36,7 @@ function isDistant(timeMs: number): boolean {
 /** Flattens a value. Text that holds a JSON object or array has the fields of that object or array. */
 export function fieldsOf(root: unknown, mask: (text: string) => string = (text) => text): Fields {
   const fields = new Map<string, string[]>();
-  const add = (path: string, text: string) => {
-    if (!fields.has(path)) fields.set(path, []);
-    fields.get(path)!.push(text);
-  };
+  const add = (path: string, text: string) => fields.getOrInsert(path, []).push(text);
   const visit = (path: string, given: unknown, isWithinJson: boolean): void => {
     const text = typeof given === "string" ? given : exactTextOf(given);
     const value = text === undefined ? given : (jsonOf(text) ?? text);
@@ -113,7 +110,7 @@ export class InputValues {
     this.all = inputs.map(([input]) => input);
     for (const [input, content] of inputs) {
       for (const value of scalarsOf(content)) {
-        this.#inputs.set(value, (this.#inputs.get(value) ?? new Set()).add(input));
+        this.#inputs.getOrInsertComputed(value, () => new Set()).add(input);
       }
     }
     for (const value of scalarsOf(declared)) {

@@ -29,8 +29,9 @@ export class CodeCache {
   resolve(specifier: string, parent: string, how: "require" | "import", paths?: string[]): string {
     if (isBuiltin(specifier)) return specifier.replace(/^(node:)?/, "node:");
     const key = `${how}\0${dirname(parent)}\0${specifier}\0${paths}`;
-    const result = this.#resolutions.get(key) ?? outside(() => resolve(specifier, parent, how, paths));
-    this.#resolutions.set(key, result);
+    const result = this.#resolutions.getOrInsertComputed(key, () =>
+      outside(() => resolve(specifier, parent, how, paths)),
+    );
     if (typeof result === "string") return result;
     // A copy, because the caller may change it.
     throw Object.assign(new mainGlobal.Error(result.message), result);
@@ -39,9 +40,7 @@ export class CodeCache {
   /** @param text Replaces the real file, for a process that has its own version. */
   codeOf(file: string, text: string | null = null): Code {
     if (text !== null) return outside(() => this.#compile(file, text));
-    const code = this.#code.get(file) ?? outside(() => this.#compile(file, null));
-    this.#code.set(file, code);
-    return code;
+    return this.#code.getOrInsertComputed(file, () => outside(() => this.#compile(file, null)));
   }
 
   #compile(file: string, own: string | null): Code {

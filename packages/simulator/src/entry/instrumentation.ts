@@ -47,8 +47,12 @@ function interceptChannels(): void {
   intercept(active, "subscribe", ({ process, self, args: [subscriber], original }) => {
     const known = subscribers.get(process);
     if (known === undefined || typeof subscriber !== "function") return original();
-    const own: Subscriber = known.get(subscriber) ?? ((...args) => ownerOfContext() === process && subscriber(...args));
-    known.set(subscriber, own);
+    const own: Subscriber = known.getOrInsertComputed(
+      subscriber,
+      () =>
+        (...args) =>
+          ownerOfContext() === process && subscriber(...args),
+    );
     process.afterEnd(() => self.unsubscribe(own));
     return original(own);
   });

@@ -160,8 +160,7 @@ export class Loader {
       await this.#evaluate(file);
       return this.#namespaceOf(file);
     };
-    if (!this.#imports.has(file)) this.#imports.set(file, run());
-    return this.#imports.get(file)!;
+    return this.#imports.getOrInsertComputed(file, run);
   }
 
   /** Creates an ES module and those that it imports, so that their functions can be called in a cycle. */

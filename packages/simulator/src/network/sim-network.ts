@@ -76,11 +76,7 @@ export class SimNetwork {
    * {@link processEnded}.
    */
   sockets(hostName: string, guard: ProcessGuard): SimSockets {
-    let host = this.#hosts.get(hostName);
-    if (host === undefined) {
-      host = new Host(hostName);
-      this.#hosts.set(hostName, host);
-    }
+    const host = this.#hosts.getOrInsertComputed(hostName, () => new Host(hostName));
     if (this.#processes.has(hostName)) throw new Error(`a process is already running on ${hostName}`);
     host.switchOn(() => this.environment.random.below(RETRY_MS_MAX));
     const sockets = new SimSockets(this, host, guard);
@@ -101,20 +97,13 @@ export class SimNetwork {
 
   /** Returns the link from one host to another. The hosts need not exist yet. */
   link(from: string, to: string): Link {
-    let links = this.#links.get(from);
-    if (links === undefined) {
-      links = new Map();
-      this.#links.set(from, links);
-    }
-    let link = links.get(to);
-    if (link === undefined) {
+    const links = this.#links.getOrInsertComputed(from, () => new Map());
+    return links.getOrInsertComputed(to, () => {
       const { queue, streams, latencyMs = 0.2, jitterMs = 0.3 } = this.#options;
       const times = from === to ? LOOPBACK : { latencyMs, jitterMs };
       const random = streams.stream(`network ${from} > ${to}`);
-      link = new Link({ from, to }, { queue, random, conditions: { ...OPEN, ...times } });
-      links.set(to, link);
-    }
-    return link;
+      return new Link({ from, to }, { queue, random, conditions: { ...OPEN, ...times } });
+    });
   }
 
   /** Applies conditions to these links until the returned function is called. */

@@ -20,9 +20,8 @@ export function whenAgentIsFree(
   start: (release: () => void) => void,
 ): void {
   if (!Number.isFinite(agent.maxSockets) && !Number.isFinite(agent.maxTotalSockets)) return start(() => {});
-  const agents = queues.get(process) ?? new WeakMap<Agent, Set<Entry>>();
-  const queue = agents.get(agent) ?? new Set<Entry>();
-  queues.set(process, agents.set(agent, queue));
+  const agents = queues.getOrInsertComputed(process, () => new WeakMap());
+  const queue = agents.getOrInsertComputed(agent, () => new Set());
   const release = (): void => {
     if (queue.delete(entry)) startNext(agent, queue);
   };

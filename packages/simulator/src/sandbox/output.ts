@@ -51,12 +51,9 @@ function captureWrites(stream: object, isStderr: boolean): void {
 }
 
 function consoleOf(process: VirtualProcess): Console {
-  let console = consoles.get(process);
-  if (console === undefined) {
+  return consoles.getOrInsertComputed(process, () => {
     const streamOf = (isStderr: boolean) =>
       ({ write: (text: string) => writeOutput(process, text, isStderr) }) as unknown as NodeJS.WritableStream;
-    console = new Console({ stdout: streamOf(false), stderr: streamOf(true), ignoreErrors: false, colorMode: false });
-    consoles.set(process, console);
-  }
-  return console;
+    return new Console({ stdout: streamOf(false), stderr: streamOf(true), ignoreErrors: false, colorMode: false });
+  });
 }

@@ -52,9 +52,7 @@ const real = mainGlobal.process.getBuiltinModule("node:fs");
 const filesByProcess = new WeakMap<VirtualProcess, ProcessFiles>();
 
 export function filesOf(process: VirtualProcess): ProcessFiles {
-  const files = filesByProcess.get(process) ?? new ProcessFiles(process);
-  filesByProcess.set(process, files);
-  return files;
+  return filesByProcess.getOrInsertComputed(process, () => new ProcessFiles(process));
 }
 
 export class ProcessFiles {

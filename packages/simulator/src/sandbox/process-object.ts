@@ -73,8 +73,9 @@ function installInput(object: NodeJS.Process): void {
   const descriptor = Object.getOwnPropertyDescriptor(object, "stdin");
   if (descriptor === undefined) return;
   intercept(descriptor, "get", ({ process }) => {
-    if (!inputs.has(process)) inputs.set(process, Object.assign(Readable.from([], { objectMode: false }), { fd: 0 }));
-    return inputs.get(process);
+    return inputs.getOrInsertComputed(process, () =>
+      Object.assign(Readable.from([], { objectMode: false }), { fd: 0 }),
+    );
   });
   Object.defineProperty(object, "stdin", descriptor);
 }

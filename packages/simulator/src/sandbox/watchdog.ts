@@ -74,11 +74,9 @@ export class Watchdog {
 
   /** Called before a callback. */
   begin(process: VirtualProcess): void {
-    let label = this.#labels.get(process);
-    if (label === undefined) {
-      label = this.#encode(`process ${process.environment.name} ${this.#cpuProblem}. ${ADVICE}`);
-      this.#labels.set(process, label);
-    }
+    const label = this.#labels.getOrInsertComputed(process, () =>
+      this.#encode(`process ${process.environment.name} ${this.#cpuProblem}. ${ADVICE}`),
+    );
     state.label.set(label);
     state.watchdog = this;
     state.slots[Slot.cpuMsMax] = this.#cpuMsMax;

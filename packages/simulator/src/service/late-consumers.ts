@@ -131,7 +131,6 @@ export class LateConsumerDetector {
 
   #readingOf({ process }: Frame, partition: string): Reading {
     const { readings } = this.#incarnations.get(process)!;
-    if (!readings.has(partition)) readings.set(partition, { starting: new Set(), running: new Set(), lookups: [] });
-    return readings.get(partition)!;
+    return readings.getOrInsertComputed(partition, () => ({ starting: new Set(), running: new Set(), lookups: [] }));
   }
 }

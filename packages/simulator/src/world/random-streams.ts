@@ -15,12 +15,7 @@ export class RandomStreams {
 
   /** Returns the stream with this name, creating it on first use. */
   stream(name: string): SeededRandom {
-    let stream = this.#streams.get(name);
-    if (stream === undefined) {
-      stream = new SeededRandom(mixed(this.seed, name));
-      this.#streams.set(name, stream);
-    }
-    return stream;
+    return this.#streams.getOrInsertComputed(name, () => new SeededRandom(mixed(this.seed, name)));
   }
 }
 

@@ -72,11 +72,7 @@ export class Trace {
   }
 
   #keep(node: number, kind: string, text: string): void {
-    let lines = this.#lines.get(node);
-    if (lines === undefined) {
-      lines = [];
-      this.#lines.set(node, lines);
-    }
+    const lines = this.#lines.getOrInsert(node, []);
     lines.push({ order: this.#events, line: { timeMs: this.#clock.nowMs, node, kind, text } });
     if (lines.length > this.#linesPerNodeMax) lines.shift();
   }

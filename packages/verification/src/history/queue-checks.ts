@@ -92,16 +92,14 @@ function recordFacts({ history, deadLetters }: QueueEvidence): Iterable<RecordFa
   const records = new Map<string, RecordFacts>();
   const factsOf = (partition: number, { offset, value }: { offset: number; value: string }) => {
     const position = `${partition}:${offset}`;
-    const facts = records.get(position) ?? {
+    return records.getOrInsertComputed(position, () => ({
       position,
       value,
       fetches: [],
       releasesMs: [],
       isCompleted: false,
       isRejected: false,
-    };
-    records.set(position, facts);
-    return facts;
+    }));
   };
   for (const { acquired = [], invokedAtMs: fromMs, completedAtMs: toMs } of history.of("share-fetch")) {
     for (const { partition, records } of acquired) {

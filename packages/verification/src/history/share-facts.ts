@@ -68,8 +68,7 @@ export function shareFacts(share: ShareEvidence, evidence: Evidence): ShareFacts
     if (isDiscarded(where, offset, evidence)) return null;
     const { offsets } = rounds.at(-1)!;
     const key = offsetKey(where, offset);
-    if (!offsets.has(key)) offsets.set(key, untouched(where, offset));
-    return offsets.get(key)!;
+    return offsets.getOrInsertComputed(key, () => untouched(where, offset));
   };
   const addDeliveries = (fetch: OperationOf<ShareFetchValue>, acquisition: Acquisition) => {
     const records = new Map(acquisition.records.map((record) => [record.offset, record]));

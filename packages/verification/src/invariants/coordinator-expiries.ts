@@ -43,8 +43,7 @@ export class CoordinatorExpiries {
     const from = shadow.indexAt(this.#committedEndOffsets.get(partition) ?? 0);
     for (const { lastOffset, leaderEpoch, records } of shadow.batches.slice(from)) {
       const batch = `${partition} ${lastOffset} ${leaderEpoch}`;
-      const writtenAtMs = this.#writtenAtMs.get(batch) ?? nowMs;
-      this.#writtenAtMs.set(batch, writtenAtMs);
+      const writtenAtMs = this.#writtenAtMs.getOrInsert(batch, nowMs);
       if (lastOffset >= highWatermark) continue;
       this.#committedEndOffsets.set(partition, lastOffset + 1);
       for (const what of this.#apply(topic, records)) this.all.push({ ...what, writtenAtMs, committedAtMs: nowMs });

@@ -225,12 +225,9 @@ export class DeletionInvariants {
   }
 
   #partition(key: string): Deletions {
-    let partition = this.#partitions.get(key);
-    if (partition === undefined) {
+    return this.#partitions.getOrInsertComputed(key, () => {
       const offsets = { startOffset: 0, checkedOffset: 0, removedOffset: 0, allowedOffset: 0, promisedOffset: 0 };
-      partition = { ...offsets, leaderEpoch: -1, formerRetentions: [], arrivals: [] };
-      this.#partitions.set(key, partition);
-    }
-    return partition;
+      return { ...offsets, leaderEpoch: -1, formerRetentions: [], arrivals: [] };
+    });
   }
 }

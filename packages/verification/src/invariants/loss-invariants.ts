@@ -63,9 +63,7 @@ export class LossInvariants {
   }
 
   of(key: PartitionKey): PartitionLosses {
-    const losses = this.#partitions.get(keyOf(key)) ?? new PartitionLosses();
-    this.#partitions.set(keyOf(key), losses);
-    return losses;
+    return this.#partitions.getOrInsertComputed(keyOf(key), () => new PartitionLosses());
   }
 
   /** Records that the log of a node that is down is intact only below the offset. */

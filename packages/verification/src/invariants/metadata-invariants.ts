@@ -32,8 +32,7 @@ export class MetadataInvariants {
 
   uncleanElectionRequested(topic: string, partition: number): void {
     const name = `${topic}-${partition}`;
-    if (!this.#requests.has(name)) this.#requests.set(name, { count: 0, used: new Set() });
-    this.#requests.get(name)!.count++;
+    this.#requests.getOrInsertComputed(name, () => ({ count: 0, used: new Set() })).count++;
   }
 
   /** Records that the node's process has started with an empty image. */

@@ -49,7 +49,7 @@ export class PartitionLosses {
       this.#endOffsets.set(leaderEpoch, Math.max(lastOffset + 1, this.#endOffsets.get(leaderEpoch) ?? 0));
       for (const { offset, value } of batch.records) {
         const id = `${offset} ${clientText(value)}`;
-        this.#epochs.set(id, (this.#epochs.get(id) ?? new Set<number>()).add(leaderEpoch));
+        this.#epochs.getOrInsertComputed(id, () => new Set()).add(leaderEpoch);
       }
     }
   }

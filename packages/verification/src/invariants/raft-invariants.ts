@@ -78,9 +78,8 @@ export class RaftInvariants {
     if (raft.role === "leader" && member.termLed !== raft.term) {
       member.termLed = raft.term;
       this.#mayLead(node, raft.term, log);
-      const other = this.#leaderOf.get(raft.term) ?? node;
+      const other = this.#leaderOf.getOrInsert(raft.term, node);
       demand(other === node, "two leaders in a term", () => `nodes ${other} and ${node} in term ${raft.term}`);
-      this.#leaderOf.set(raft.term, node);
     }
     if (raft.commit !== member.commit) this.#committedMore(node, { raft, log, member });
   }

@@ -530,12 +530,7 @@ export class ReplicaInvariants {
   }
 
   #partition(key: string, topic: string): Partition {
-    let partition = this.#partitions.get(key);
-    if (partition === undefined) {
-      partition = unseenPartition(this.#isCompacted(topic));
-      this.#partitions.set(key, partition);
-    }
-    return partition;
+    return this.#partitions.getOrInsertComputed(key, () => unseenPartition(this.#isCompacted(topic)));
   }
 }
 

@@ -235,11 +235,7 @@ class Walk {
       return;
     }
     const group = kind === "session" ? `session ${Math.floor(value / SESSIONS_PER_PROCESS)}` : kind;
-    let known = this.#numbers.get(group);
-    if (known === undefined) {
-      known = new Set();
-      this.#numbers.set(group, known);
-    }
+    const known = this.#numbers.getOrInsertComputed(group, () => new Set());
     known.add(value);
     this.#parts.push({ kind, group, value });
   }

@@ -449,8 +449,7 @@ export class Run {
       if (node === null) return `node ${id} is down`;
       for (const { key, topic, highWatermark, replica } of node.replicas.all()) {
         const name = `${topic}-${key.partition}`;
-        const endOffset = ends.get(name) ?? replica.logEndOffset;
-        ends.set(name, endOffset);
+        const endOffset = ends.getOrInsert(name, replica.logEndOffset);
         if (replica.logEndOffset !== endOffset) return `${name} ends at ${endOffset} and at ${replica.logEndOffset}`;
         if (highWatermark !== endOffset) return `${name} on node ${id}: ${highWatermark} of ${endOffset} are committed`;
       }

@@ -56,9 +56,8 @@ export class Writeback {
 
   /** Queues a file for a sync, regardless of its unsynced size. `done` may be called synchronously. */
   add(file: WrittenFile, done?: Done): void {
-    const waiters = this.#due.get(file) ?? [];
+    const waiters = this.#due.getOrInsert(file, []);
     if (done !== undefined) waiters.push(done);
-    this.#due.set(file, waiters);
     if (!this.#running) this.#next();
   }
 

@@ -74,7 +74,7 @@ function useBegunReplacements(disk: Disk, directory: string): void {
     const [, segment, number] = PENDING_FILE.exec(name) ?? [];
     if (segment === undefined) continue;
     const move = { from: `${directory}/${name}`, to: `${directory}/${segment}` };
-    pending.set(Number(number), [...(pending.get(Number(number)) ?? []), move]);
+    pending.getOrInsert(Number(number), []).push(move);
   }
   for (const [, moves] of [...pending].sort(([left], [right]) => left - right)) {
     if (disk.exists(moves[0]!.to)) continue;

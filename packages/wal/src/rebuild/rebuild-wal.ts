@@ -64,8 +64,7 @@ function rebuild(init: RebuildWalInit): RebuiltWal {
     const isNew = log !== undefined && frame.sequence >= log.applyFrom;
     plan.see(frame);
     if (!isNew) return;
-    if (!tails.has(log.stream)) tails.set(log.stream, new JournaledTail(init, log));
-    tails.get(log.stream)!.see(frame);
+    tails.getOrInsertComputed(log.stream, () => new JournaledTail(init, log)).see(frame);
   });
   const deleted = new Set(plan.deleted.map(logDirectoryName));
   const found = findLogs(init, plan);
@@ -99,10 +98,7 @@ function findLogs({ disk, directory, expected }: RebuildWalInit, plan: ReplayPla
   for (const log of [...plan.logs.values()].sort((left, right) => left.stream - right.stream)) {
     logs.set(logDirectoryName(log.identity), { identity: log.identity, stream: log.stream, plan: log });
   }
-  const directories = new Map<string, LogIdentity[]>();
-  for (const found of listLogDirectories(disk, directory)) {
-    directories.set(nameOf(found), [...(directories.get(nameOf(found)) ?? []), found]);
-  }
+  const directories = Map.groupBy(listLogDirectories(disk, directory), nameOf);
   const idOf = ({ topicId, partition }: LogIdentity): string => `${topicId} ${partition}`;
   const known = new Set(Array.from(logs.values(), ({ identity }) => idOf(identity)));
   const missing = expected.filter((log) => !known.has(idOf(log)));

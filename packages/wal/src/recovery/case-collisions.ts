@@ -9,11 +9,7 @@ import type { LogPlan } from "./replay-plan.ts";
  * from the journal. If the journal lacks some of its data, that log is quarantined.
  */
 export function separateCaseCollisions(disk: Disk, directory: string, logs: readonly LogPlan[]): void {
-  const sharing = new Map<string, LogPlan[]>();
-  for (const log of logs) {
-    const key = logDirectoryName(log.identity).toLowerCase();
-    sharing.set(key, [...(sharing.get(key) ?? []), log]);
-  }
+  const sharing = Map.groupBy(logs, (log) => logDirectoryName(log.identity).toLowerCase());
   for (const colliding of sharing.values()) {
     if (colliding.length < 2) continue;
     const owner = colliding.find(

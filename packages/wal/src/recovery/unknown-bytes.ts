@@ -79,12 +79,10 @@ export class UnknownBytes {
   #begin(log: LogPlan | undefined): Candidate[] {
     if (!log?.touched) return [];
     const name = logDirectoryName(log.identity);
-    let candidates = this.#candidates.get(name);
-    if (candidates === undefined) {
+    const candidates = this.#candidates.getOrInsertComputed(name, () => {
       const found = this.#surplusIn(name).map((part) => this.#candidateOf(name, part));
-      candidates = found.filter((candidate) => candidate !== null);
-      this.#candidates.set(name, candidates);
-    }
+      return found.filter((candidate) => candidate !== null);
+    });
     this.#byStream.set(log.stream, candidates);
     return candidates;
   }

@@ -20,11 +20,7 @@ export class PartitionMap<Value> {
   }
 
   set(key: PartitionKey, value: Value): void {
-    let partitions = this.#topics.get(key.topicId);
-    if (partitions === undefined) {
-      partitions = new Map();
-      this.#topics.set(key.topicId, partitions);
-    }
+    const partitions = this.#topics.getOrInsertComputed(key.topicId, () => new Map());
     if (!partitions.has(key.partition)) this.#size += 1;
     this.#list = null;
     partitions.set(key.partition, value);

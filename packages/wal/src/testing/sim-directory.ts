@@ -64,9 +64,7 @@ export class SimDirectory {
     copied.set(this, copy);
     const nodeCopy = (node: SimNode): SimNode => {
       if (node instanceof SimDirectory) return node.copy(copied);
-      const inode = copied.get(node) ?? node.copy();
-      copied.set(node, inode);
-      return inode;
+      return copied.getOrInsertComputed(node, () => node.copy());
     };
     for (const [name, node] of this.entries) copy.entries.set(name, nodeCopy(node));
     for (const [name, node] of this.#durable) copy.#durable.set(name, nodeCopy(node));

@@ -40,8 +40,7 @@ const compressors = new Map<string, Promise<Compress>>();
 /** Returns the recompressed batch in a new buffer, or null if its records cannot be decompressed. */
 export async function recompress({ batch, to }: RecompressionJob): Promise<Uint8Array | null> {
   const name = `${to.codec} ${to.level}`;
-  const loading = compressors.get(name) ?? compressorFor(to);
-  compressors.set(name, loading);
+  const loading = compressors.getOrInsertComputed(name, () => compressorFor(to));
   const compress = await loading;
   const read = readBatchHeader(batch);
   if (!read.ok) return null;

@@ -127,8 +127,7 @@ function withTopicIds(found: readonly LogIdentity[], listed: readonly LogIdentit
   for (const log of found) {
     if (names.has(nameOf(log))) continue;
     names.add(nameOf(log));
-    if (!ids.has(log.topic)) ids.set(log.topic, nodeRandom.uuid());
-    logs.push({ ...log, topicId: ids.get(log.topic)! });
+    logs.push({ ...log, topicId: ids.getOrInsertComputed(log.topic, () => nodeRandom.uuid()) });
   }
   return logs;
 }

@@ -122,11 +122,7 @@ const pathsOf = new WeakMap<AnyApi, ErrorPaths>();
  * response object may hold more, such as a whole partition.
  */
 export function errorIn(api: AnyApi, response: unknown): number {
-  let paths = pathsOf.get(api);
-  if (paths === undefined) {
-    paths = findErrors(api.response.fields);
-    pathsOf.set(api, paths);
-  }
+  const paths = pathsOf.getOrInsertComputed(api, () => findErrors(api.response.fields));
   return errorAt(response, paths);
 }
 

@@ -32,9 +32,7 @@ export async function produceRecords(
     const partition = fields.partition ?? (input.key === null ? withoutKey++ % count : partitionOf(input.key, count));
     if (expectInteger("partition", partition, 0) >= count)
       throw invalid(`topic ${topic} has no partition ${partition}: it has ${count}, numbered from 0`);
-    const inputs = byPartition.get(partition);
-    if (inputs === undefined) byPartition.set(partition, [input]);
-    else inputs.push(input);
+    byPartition.getOrInsert(partition, []).push(input);
   }
   // Use an idempotent producer so that retries create no duplicates.
   const producer = await withRetries(signal, () => identify(nodes));

@@ -108,8 +108,7 @@ export class CurrentSeries implements ObservingMeter {
     const observed = new Map<Instrument, Observation[]>();
     const observe = (instrument: Observable, value: number, attributes: Attributes = {}) => {
       if (!(instrument instanceof Instrument)) throw new Error("the instrument belongs to another meter");
-      if (!observed.has(instrument)) observed.set(instrument, []);
-      observed.get(instrument)!.push({ attributes, value });
+      observed.getOrInsert(instrument, []).push({ attributes, value });
     };
     const results = await Promise.allSettled(Array.from(this.#callbacks, async (callback) => callback({ observe })));
     return { observed, errors: results.flatMap((result) => (result.status === "rejected" ? [result.reason] : [])) };

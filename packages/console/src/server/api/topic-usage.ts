@@ -77,7 +77,7 @@ async function readSizesUnlessDenied(cluster: Cluster): Promise<{ sizes: Replica
 /** Returns the groups that have offsets, by topic. Returns null if a coordinator is unavailable. */
 async function findConsumers(cluster: Cluster): Promise<ReadonlyMap<string, ReadonlySet<string>> | null> {
   const consumers = new Map<string, Set<string>>();
-  const add = (topic: string, group: string) => consumers.set(topic, (consumers.get(topic) ?? new Set()).add(group));
+  const add = (topic: string, group: string) => consumers.getOrInsertComputed(topic, () => new Set()).add(group);
   const readCoordinator = async (broker: number) => {
     const listed = await groupsOn(cluster, broker);
     for (const [group, offsets] of await shareOffsetsOn(cluster, broker, listed)) {

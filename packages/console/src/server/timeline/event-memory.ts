@@ -81,11 +81,7 @@ export class EventMemory {
   }
 
   #burstOf(message: string, node: number | null, nowMs: number): Burst {
-    let byNode = this.#bursts.get(message);
-    if (byNode === undefined) {
-      byNode = new Map();
-      this.#bursts.set(message, byNode);
-    }
+    const byNode = this.#bursts.getOrInsertComputed(message, () => new Map());
     const known = byNode.get(node);
     if (known !== undefined && Math.abs(nowMs - known.fromMs) < BURST_MS) return known;
     const burst = { fromMs: nowMs, count: 0, rest: null };
@@ -94,8 +90,7 @@ export class EventMemory {
   }
 
   #keep(event: StoredEvent): StoredEvent {
-    const events = this.#kinds.get(event.kind) ?? [];
-    this.#kinds.set(event.kind, events);
+    const events = this.#kinds.getOrInsert(event.kind, []);
     events.push(event);
     // Evict in bulk to amortize the cost of shifting the array.
     if (events.length >= EVENTS_PER_KIND_MAX * 1.25) events.splice(0, events.length - EVENTS_PER_KIND_MAX);

@@ -76,8 +76,7 @@ class Checker {
     this.#count(1);
     // A mismatch with a primitive type is reported at every path where it occurs.
     if (isPrimitive(reader.kind) || isPrimitive(writer.kind)) return yield* this.#compare(reader, writer, path);
-    const results = this.#results.get(reader) ?? new Map<AvroType, Problem | null>();
-    this.#results.set(reader, results);
+    const results = this.#results.getOrInsertComputed(reader, () => new Map());
     const known = results.get(writer);
     if (known) this.#problems.push(known);
     if (known !== undefined) return;
@@ -175,8 +174,7 @@ class Checker {
     for (const branch of union.branches) {
       for (const key of readerKeys(branch)) {
         this.#count(1);
-        if (!index.has(key)) index.set(key, []);
-        index.get(key)!.push(branch);
+        index.getOrInsert(key, []).push(branch);
       }
     }
     this.#branches.set(union, index);

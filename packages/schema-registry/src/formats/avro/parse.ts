@@ -205,8 +205,8 @@ class Parser {
     if (type !== undefined) return type;
     const isLegacy = this.#scope.isLegacy && this.#validation === "none";
     if (isLegacy && this.#open.has(name) && !this.#open.has(fullName)) fullName = name;
-    if (!this.#pending.has(fullName)) this.#pending.set(fullName, { placeholder: { name, namespace, fullName }, at });
-    return this.#pending.get(fullName)!.placeholder as NamedType;
+    return this.#pending.getOrInsertComputed(fullName, () => ({ placeholder: { name, namespace, fullName }, at }))
+      .placeholder as NamedType;
   }
 
   #define(type: NamedType, json: JsonObject): NamedType {

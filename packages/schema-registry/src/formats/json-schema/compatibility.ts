@@ -110,8 +110,7 @@ class CachedComparison implements Comparison {
   }
 
   #isLoop(schema: Schema): boolean {
-    if (!this.#loops.has(schema)) this.#loops.set(schema, inPlaceSubschemas(schema, this.spend).has(schema));
-    return this.#loops.get(schema)!;
+    return this.#loops.getOrInsertComputed(schema, () => inPlaceSubschemas(schema, this.spend).has(schema));
   }
 
   #decide(reader: Schema, writer: readonly Schema[]): readonly string[] {

@@ -65,8 +65,7 @@ export class Equality {
       schema.unresolved,
       children.map(([label]) => label),
     ]);
-    const signature = this.#signatures.get(text) ?? this.#signatures.size;
-    this.#signatures.set(text, signature);
+    const signature = this.#signatures.getOrInsert(text, this.#signatures.size);
     shape = { signature, children: children.map(([, child]) => child) };
     this.#shapes.set(schema, shape);
     return shape;

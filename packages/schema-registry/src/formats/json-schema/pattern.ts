@@ -36,10 +36,7 @@ type Test = (text: string) => boolean;
 /** Returns a matcher for one operation. */
 export function createMatcher(spend: Spend): Matches {
   const tests = new Map<string, Test>();
-  return (pattern, text) => {
-    if (!tests.has(pattern)) tests.set(pattern, compile(pattern, spend));
-    return tests.get(pattern)!(text);
-  };
+  return (pattern, text) => tests.getOrInsertComputed(pattern, () => compile(pattern, spend))(text);
 }
 
 /** Checks the syntax that all dialects share: groups, character classes and escapes must be complete. */

@@ -230,8 +230,8 @@ const featuresByOptions = new WeakMap<Option[], Map<string, Value>>();
 function feature({ options, owner }: ResolvedField, name: string): Value | undefined {
   const { tree } = owner.file!;
   if (!isEdition(tree.syntax)) return undefined;
-  if (!featuresByOptions.has(tree.options)) featuresByOptions.set(tree.options, featuresOf(tree.options));
-  return featuresOf(options).get(name) ?? featuresByOptions.get(tree.options)!.get(name);
+  const fileFeatures = featuresByOptions.getOrInsertComputed(tree.options, featuresOf);
+  return featuresOf(options).get(name) ?? fileFeatures.get(name);
 }
 
 function featuresOf(options: Option[]): Map<string, Value> {

@@ -75,8 +75,7 @@ class Decompiler {
     const blocks = new Map<string, Extend>();
     for (const field of container.extension) {
       const type = checkName(field.extendee);
-      if (!blocks.has(type)) blocks.set(type, { type, fields: [] });
-      blocks.get(type)!.fields.push(this.#field(field, groups, false));
+      blocks.getOrInsertComputed(type, () => ({ type, fields: [] })).fields.push(this.#field(field, groups, false));
     }
     const inlined = new Set(groups.values());
     return {

@@ -11,15 +11,12 @@ interface Index {
 const indexes = new WeakMap<DescMessage, Index>();
 
 function indexOf(type: DescMessage): Index {
-  let index = indexes.get(type);
-  if (!index) {
+  return indexes.getOrInsertComputed(type, () => {
     const byKey: Index["byKey"] = new Map();
     for (const field of type.fields) byKey.set(field.number, field).set(field.name, field).set(field.jsonName, field);
     const required = type.fields.filter(({ presence }) => presence === FeatureSet_FieldPresence.LEGACY_REQUIRED);
-    index = { byKey, required };
-    indexes.set(type, index);
-  }
-  return index;
+    return { byKey, required };
+  });
 }
 
 /** Returns the fields of a message by number, by name and by JSON name. */

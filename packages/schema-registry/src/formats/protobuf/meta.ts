@@ -70,7 +70,7 @@ function readFields(bytes: Buffer, names: string[]): Map<string, Buffer[]> {
       const [number, wireType] = reader.tag();
       const name = names[number - 1];
       if (name === undefined || wireType !== WireType.LengthDelimited) reader.skip(wireType, number);
-      else (fields.get(name) ?? fields.set(name, []).get(name)!).push(Buffer.from(reader.bytes()));
+      else fields.getOrInsert(name, []).push(Buffer.from(reader.bytes()));
     }
   } catch (error) {
     throw new SourceError(`an option of confluent/meta.proto is malformed: ${(error as Error).message}`);

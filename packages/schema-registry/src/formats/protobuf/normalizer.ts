@@ -80,8 +80,8 @@ class Normalizer {
     const extensions = new Map<string, Field[]>();
     for (const extend of container.extends.filter(({ fields }) => fields.length > 0)) {
       const { name } = scope.requireType(extend.type, extend);
-      if (!extensions.has(name)) extensions.set(name, []);
-      for (const field of extend.fields) extensions.get(name)!.push(field);
+      const fields = extensions.getOrInsert(name, []);
+      for (const field of extend.fields) fields.push(field);
     }
     const blocks = Array.from(extensions, ([type, fields]): Extend => ({ type, fields: this.#fields(fields, scope) }));
     return {
@@ -160,7 +160,7 @@ class Normalizer {
       const value = rest.reduceRight<Value>((inner, part) => new Map([[keyOf(part), inner]]), option.value);
       if (!extension) result.push(option);
       else if (extension.extension!.label === "repeated") result.push({ path: pathOf(extension), value });
-      else singular.set(extension, [...(singular.get(extension) ?? []), value]);
+      else singular.getOrInsert(extension, []).push(value);
     }
     for (const [extension, values] of singular) result.push({ path: pathOf(extension), value: merge(values) });
     const nameOf = ({ path }: Option) => (path[0]?.startsWith("(") ? path[0].slice(1, -1) : path.join("."));
@@ -182,7 +182,7 @@ function merge(values: Value[]): Value {
   if (messages.length < 2) return values.at(-1)!;
   const fields = new Map<string, Value[]>();
   for (const message of messages) {
-    for (const [name, value] of message) (fields.get(name) ?? fields.set(name, []).get(name)!).push(value);
+    for (const [name, value] of message) fields.getOrInsert(name, []).push(value);
   }
   return new Map(Array.from(fields, ([name, all]) => [name, all.length === 1 ? all[0]! : [...new Set(all.flat())]]));
 }

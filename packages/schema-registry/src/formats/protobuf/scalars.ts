@@ -75,8 +75,8 @@ const numbersByName = new WeakMap<DescEnum, Map<string, number>>();
 /** Returns `undefined` if the JSON is not a value of the enum. */
 export function parseEnum(type: DescEnum, json: Json): number | undefined {
   if (json === null) return type.typeName === NULL_VALUE ? 0 : undefined;
-  if (!numbersByName.has(type)) numbersByName.set(type, new Map(type.values.map((v) => [v.name, v.number])));
-  const named = typeof json === "string" ? numbersByName.get(type)!.get(json) : undefined;
+  const numbers = numbersByName.getOrInsertComputed(type, () => new Map(type.values.map((v) => [v.name, v.number])));
+  const named = typeof json === "string" ? numbers.get(json) : undefined;
   const number = named ?? (parseScalar(ScalarType.INT32, json) as number | undefined);
   return number !== undefined && (type.open || type.value[number]) ? number : undefined;
 }

@@ -92,8 +92,7 @@ export function activitiesOf(journal: readonly JournalEntry[]): Activity[] {
       continue;
     }
     const { atMs, process } = entry;
-    const decoder = decoders.get(process) ?? new ProcessDecoder(topicNames);
-    decoders.set(process, decoder);
+    const decoder = decoders.getOrInsertComputed(process, () => new ProcessDecoder(topicNames));
     try {
       const events =
         entry.kind === "request" ? decoder.sent(entry, responses.get(entry.frame)) : decoder.received(entry);

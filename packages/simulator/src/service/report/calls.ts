@@ -52,8 +52,7 @@ export function endpointOf(call: Call): string {
 
 /** Returns the commit or rollback of the Kafka or database transaction that an activity is part of. */
 export function transactionEnd(step: Activity, all: readonly Activity[]): Activity | undefined {
-  if (!transactionEnds.has(all)) transactionEnds.set(all, transactionEndsOf(all));
-  return transactionEnds.get(all)!.get(step);
+  return transactionEnds.getOrInsertComputed(all, () => transactionEndsOf(all)).get(step);
 }
 
 function transactionEndsOf(all: readonly Activity[]): Map<Activity, Activity | undefined> {

@@ -106,8 +106,7 @@ export function isMissingFromLog(activity: Activity, run: Run): boolean {
 /** Whether the check found any record of a send. */
 export function isInLog(send: Produce, { contents }: Run): boolean {
   const log = contents?.topics.get(topicOf(send)) ?? [];
-  if (!logsByContent.has(log)) logsByContent.set(log, Map.groupBy(log, contentOf));
-  const byContent = logsByContent.get(log)!;
+  const byContent = logsByContent.getOrInsertComputed(log, () => Map.groupBy(log, contentOf));
   return [...new Set(send.records.map(contentOf))].some((content) =>
     byContent.get(content)?.some((record) => writes(send, record)),
   );

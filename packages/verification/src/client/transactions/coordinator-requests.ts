@@ -113,9 +113,7 @@ export class CoordinatorRequests {
   }
 
   #linkTo(group: string): CoordinatorLink {
-    const link = this.#groups.get(group) ?? new CoordinatorLink(this.#cluster, group);
-    this.#groups.set(group, link);
-    return link;
+    return this.#groups.getOrInsertComputed(group, () => new CoordinatorLink(this.#cluster, group));
   }
 
   *#request<Api extends AnyApi>(

@@ -38,7 +38,7 @@ export function recordToJson(record: RecordToProduce): object {
   const { key, value, headers = [], timestamp } = encodeRecord(fields);
   const json = (bytes: Uint8Array | null) => bytes && { base64: Buffer.from(bytes).toString("base64") };
   const byName = new Map<string, unknown[]>();
-  for (const header of headers) byName.set(header.key, [...(byName.get(header.key) ?? []), json(header.value)]);
+  for (const header of headers) byName.getOrInsert(header.key, []).push(json(header.value));
   const { partition } = fields;
   return { key: json(key), value: json(value), headers: Object.fromEntries(byName), partition, timestamp };
 }

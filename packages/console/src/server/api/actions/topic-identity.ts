@@ -15,7 +15,7 @@ const TIMEOUT_MS = 3000;
  */
 export async function requireTopicIds(cluster: Cluster, seen: Iterable<readonly [string, string]>): Promise<void> {
   const expected = new Map<string, Set<string>>();
-  for (const [name, id] of seen) expected.set(name, (expected.get(name) ?? new Set<string>()).add(id));
+  for (const [name, id] of seen) expected.getOrInsertComputed(name, () => new Set()).add(id);
   if (expected.size === 0) return;
   const nodes = await cluster.brokers();
   const responses = await Promise.all(nodes.map((node) => describeOn(cluster, node, [...expected.keys()])));

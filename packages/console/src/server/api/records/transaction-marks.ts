@@ -101,8 +101,7 @@ class BatchMarks {
       } else if (isMarked) {
         if (baseOffset >= lastStableOffset) this.#marks.set(baseOffset, "blocked");
         if (!isTransactionalBatch(attributes)) continue;
-        if (!this.#undecided.has(producerId)) this.#undecided.set(producerId, []);
-        this.#undecided.get(producerId)!.push(baseOffset);
+        this.#undecided.getOrInsert(producerId, []).push(baseOffset);
       }
     }
     return nextOffset;
