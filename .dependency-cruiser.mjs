@@ -66,7 +66,7 @@ const subsystemLayers = {
     layers: ["subsystems", "handlers", "stall", "stop", "duties", "time", "quorum", "raft", "balance"],
     base: [],
   },
-  requests: { layers: ["legacy", "handlers", "session", "dispatch", "quotas"], base: [] },
+  requests: { layers: ["handlers", "session", "dispatch", "quotas"], base: [] },
 };
 /** The files besides `index.ts` and `subsystem.ts` that assemble a subsystem, and may therefore import all of it. */
 const furtherEntries = { transactions: ["links"], partitions: ["maintenance"] };

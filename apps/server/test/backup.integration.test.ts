@@ -7,8 +7,6 @@
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { Cluster } from "@chronik/client";
-import { alterReplicaLogDirs } from "@chronik/kafka-protocol";
 import { expect, onTestFinished, vi } from "vitest";
 import {
   backUp,
@@ -322,20 +320,6 @@ test("a topic's restore succeeds and is audited although the store fails just af
   await succeed(kafka, "restore --topic orders --as copy");
   expect([fs.statSync(points).isFile(), changes]).toEqual([true, [expect.stringContaining("restore of topic orders")]]);
   expect(JSON.parse(changes[0]!).request).toBe("RestoreTopic");
-});
-
-test("an earlier client backs up and restores a topic with JSON in AlterReplicaLogDirs", async ({ kafka }) => {
-  const client = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
-  onTestFinished(() => client.close());
-  const send = async (backup: string) =>
-    JSON.parse((await client.request("any", alterReplicaLogDirs, { backup })).backup!.response);
-  await eventually("a restore point", async () => (await send('{"kind":"now","id":"a"}')).timeMs > 0);
-  const restore = '"kind":"restoreTopic","id":"b","topic":"orders","name":"copy","configs":{},"dryRun":false';
-  expect(await send(`{${restore},"atMs":9e15}`)).toMatchObject({ error: expect.stringContaining("out of range") });
-  const { topicId } = await send(`{${restore}}`);
-  const status = `{"kind":"restoreStatus","name":"copy","topicId":"${topicId}"}`;
-  await eventually("the restore", async () => (await send(status)).isDone);
-  expect(await values(kafka, "copy")).toEqual(["one", "two"]);
 });
 
 test("a topic is not restored with a local retention beyond the nodes' default retention", async ({ kafka }) => {

@@ -71,7 +71,7 @@ export {
   newestReport,
 } from "./health.ts";
 export { isDiskLow } from "./low-disk.ts";
-export { readNodeReport } from "./node-report.ts";
+export { readHealth, readNodeReport } from "./node-report.ts";
 // Job queues.
 export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
 export { checkLimit } from "./queues/dead-letter-log.ts";
@@ -197,4 +197,5 @@ export { type Trim, trimPartitions } from "./topics/trim.ts";
 // Transactions.
 export * from "./transactions/open-transactions.ts";
 export * from "./transactions/transactions.ts";
+export { requireSupport } from "./unsupported.ts";
 export { within } from "./within.ts";

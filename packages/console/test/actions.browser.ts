@@ -146,7 +146,7 @@ test("shows a queue, and sends one dead letter back and then all", async () => {
   await page.getByRole("link", { name: "order-1042" }).nth(1).click();
   await page.getByText("at sendEmail").waitFor();
   await inspect(page, "dead-letter");
-  await page.goto(`${node.url}#/queues/emails/emails?letter=dead-0-1`);
+  await page.goto(`${node.url}#/queues/emails/emails?search=dead-0-1`);
   await page.getByRole("searchbox").and(page.locator(":not(:placeholder-shown)")).waitFor();
   await page.getByRole("complementary").getByText("bob@example.com").waitFor();
   await complete(await open(page, "Send back"), "Sent 1 dead letter back.");

@@ -8,7 +8,6 @@ import {
   within,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { QueueError } from "./errors.ts";
 import type { FirstWrite } from "./first-write.ts";
 import { type JobRecord, memoryOf } from "./job-record.ts";
@@ -117,19 +116,10 @@ export class JobWriter {
     await this.#requireLink(feature, true);
     const positions = await this.#send(records).catch(async (error: unknown) => {
       if (records.some(({ scheduledId }) => scheduledId !== null)) this.#explainDenial(error, feature);
-      if (isHeldIdUnsupported(error)) {
-        const feature = "a jobId with removeOnComplete or removeOnFail";
-        const message = `${feature} needs a newer version of Chronik on every node (${error.message})`;
-        throw new QueueError(message, { retriable: false, code: "SCHEDULING_UNAVAILABLE" });
-      }
       // An ordinary topic may reject the scheduling headers.
-      if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.INVALID_RECORD) throw error;
-      await this.#requireLink(feature);
-      // An older node does not know the deduplication headers, and therefore misses the job's id.
-      const isOlder = error.message.includes(SCHEDULE_HEADERS.jobId) && records.some((each) => each.isDeduplicated);
-      if (!isOlder) throw error;
-      const message = `deduplication needs a newer version of Chronik on every node (${error.message})`;
-      throw new QueueError(message, { retriable: false, code: "SCHEDULING_UNAVAILABLE" });
+      if (error instanceof ClientError && error.kafkaCode === errorCodes.INVALID_RECORD)
+        await this.#requireLink(feature);
+      throw error;
     });
     if (records.some(({ scheduledId }) => scheduledId !== null)) await this.#confirmWrite(feature);
     return positions;
@@ -187,13 +177,6 @@ export class JobWriter {
 
 function lacksTopic({ source, target }: ScheduleLink): boolean {
   return source === undefined || target === undefined;
-}
-
-/** An older node finds the duration too long, and a newer one rejects it until the cluster's upgrade is finalized. */
-function isHeldIdUnsupported(error: unknown): error is ClientError {
-  if (!(error instanceof ClientError)) return false;
-  if (error.kafkaCode === errorCodes.POLICY_VIOLATION) return error.message.includes("until it has finished");
-  return error.kafkaCode === errorCodes.INVALID_RECORD && error.message.includes(`${SCHEDULE_HEADERS.dedupMs} must`);
 }
 
 /** Divides records into consecutive parts of at most `bytesMax`, or of one larger record. */

@@ -4,10 +4,7 @@ import type { KnownApiName, KnownErrorName } from "./protocol-names.ts";
 /**
  * An API name from the Kafka protocol guide, such as `"Produce"`. Editors complete the names; any string compiles.
  *
- * Chronik's own requests have names too. Some Kafka names also select them:
- * `ListOffsets` selects `DescribeQueue`, `DescribeLogDirs` selects `DescribeHealth`, `AlterPartitionReassignments`
- * selects `CheckReassignments` and `CancelReassignments`, and `AlterReplicaLogDirs` selects `CreateRestorePoint`,
- * `RestoreTopic` and `DescribeTopicRestore`.
+ * Chronik's own requests have names too, such as `"DescribeQueue"`.
  */
 export type ApiName = KnownApiName | (string & {});
 

@@ -16,7 +16,7 @@ import {
   statusLines,
   withCluster,
 } from "@chronik/cli/testing";
-import { ClientError, Cluster, commitOffsets, MoveThrottle } from "@chronik/client";
+import { Cluster, commitOffsets, MoveThrottle } from "@chronik/client";
 import { describeQuorum, errorCodes, metadata } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { startCluster } from "../../src/embedded/start.ts";
@@ -268,14 +268,6 @@ describe("cluster problems", () => {
       return readLogDirs(asked, 1);
     };
     expect([(await read(2 ** 26))?.disk?.isFull, (await read(2 ** 26 - 1))?.disk?.isFull]).toEqual([false, true]);
-  });
-
-  it("a node of a version without DescribeLogDirs is up, with unknown disk usage", async () => {
-    const unsupported = new ClientError("REFUSED", "no version in common", {
-      kafkaCode: errorCodes.UNSUPPORTED_VERSION,
-    });
-    const older = Object.assign(new Cluster([]), { request: () => Promise.reject(unsupported) });
-    expect(await readLogDirs(older, 1)).toEqual({ disk: null, isCordoned: false, sizes: new Map() });
   });
 
   it("a dedicated Apache Kafka controller is up if it recently fetched from the leader", async () => {

@@ -1,5 +1,6 @@
 import {
   addAcls,
+  ClientError,
   findQueues,
   groupWarning,
   hasNoOffsetsTopic,
@@ -7,7 +8,7 @@ import {
   queueCounts,
   RecordSender,
 } from "@chronik/client";
-import { alterShareGroupOffsets, errorCodes, fetch, listOffsets, type ResponseOf } from "@chronik/kafka-protocol";
+import { alterShareGroupOffsets, errorCodes, fetch } from "@chronik/kafka-protocol";
 import { describeQueue } from "@chronik/kafka-protocol/internal";
 import { expect, test, vi } from "vitest";
 import { ShareMember } from "../share-member.ts";
@@ -32,17 +33,14 @@ test("counts the jobs of a queue before and after its group has started", async 
   expect((await findQueues(client)).map(({ group }) => group)).toEqual(["audit", "jobs"]);
 });
 
-test("a broker that reports no queue state gives null counts, and no schedules", async () => {
+test("a broker without DescribeQueue gives null counts, and no schedules", async () => {
   const { client } = await openQueueNode();
   await addLetters(client, ["a"]);
   const request = client.request.bind(client);
-  vi.spyOn(client, "request").mockImplementation(async (...args) => {
-    const response = await request(...args);
-    if (args[1] !== describeQueue) return response;
-    for (const partition of (response as ResponseOf<typeof describeQueue>).topics[0]!.partitions)
-      partition.state = null;
-    return response;
-  });
+  const unsupported = new ClientError("REFUSED", "unsupported", { kafkaCode: errorCodes.UNSUPPORTED_VERSION });
+  vi.spyOn(client, "request").mockImplementation((...args) =>
+    args[1] === describeQueue ? Promise.reject(unsupported) : request(...args),
+  );
   expect(await queueCounts(client, "jobs", "jobs")).toEqual({ waiting: 0, active: null, delayed: null, dead: 1 });
   await expect(listSchedules(client, "jobs")).rejects.toThrow("the cluster is Apache Kafka");
 });
@@ -99,10 +97,9 @@ test("hides what the client may not describe or read", async () => {
   expect([waiting, warnings![0]]).toEqual([null, expect.stringContaining("may not describe group audit")]);
   expect(await groupWarning(client, { topic: "jobs", group: "audit" })).toBeNull();
   await expect(listSchedules(client, "jobs")).rejects.toThrow("may not describe topic jobs.scheduled");
-  const topics = [{ name: "jobs", partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
-  const body = { replicaId: -1, topics, queueQuery: { shareGroupId: "audit" } };
-  const response = await client.request("any", listOffsets, body);
-  expect(response.topics[0]!.partitions[0]!.queueState).toEqual({ acquiredRecords: -1, scheduler: null });
+  const topics = [{ name: "jobs", partitions: [{ partitionIndex: 0 }] }];
+  const response = await client.request("any", describeQueue, { topics, shareGroupId: "audit" });
+  expect(response.topics[0]!.partitions[0]!.state).toEqual({ acquiredRecords: -1, scheduler: null });
 });
 
 test("warns of waiting jobs that only a Worker would receive", async () => {

@@ -173,7 +173,7 @@ test("a queue without a schedule topic has no delayed jobs", async () => {
   expect(await rescheduleJob(client, JOBS, "a", { delayMs: 0 })).toBe(false);
 });
 
-test("against an older node, cancels by id and finds dead jobs, and explains the rest", async () => {
+test("against a broker that cannot list jobs, finds dead jobs, cancels nothing, and explains the rest", async () => {
   const { client, delayNamed } = await open();
   await delayNamed("a");
   await addLetters(client, [{ value: "b", headers: { "chronik-job-id": "b" } }]);
@@ -189,7 +189,7 @@ test("against an older node, cancels by id and finds dead jobs, and explains the
   await expect(rescheduleJob(client, JOBS, "a", { delayMs: 0 })).rejects.toThrow(cause);
   expect(await findJob(client, JOBS, "b")).toMatchObject({ state: "dead" });
   expect(await cancelRetries(client, JOBS, "a")).toBe(false);
-  expect([await cancelJob(client, JOBS, "a"), await cancelJob(client, JOBS, "a")]).toEqual([true, false]);
+  expect(await cancelJob(client, JOBS, "a")).toBe(false);
 });
 
 test("a producer may cancel a retry, but may not read or reschedule jobs", async () => {

@@ -9,7 +9,6 @@ import {
   intercepted,
   saslAuthenticateHandler,
   saslHandshakeHandler,
-  withLegacyEncodings,
 } from "../requests/index.ts";
 import { type AddHandlers, addSecurityHandlers, authorized, bypassForOwnRequests } from "../security/index.ts";
 import type { ShareSubsystem } from "../share/index.ts";
@@ -26,7 +25,7 @@ interface Coordinators {
 
 /**
  * Builds the table of handlers by API key. Only these APIs are advertised. Each handler is wrapped in its rule from
- * `security/authorization/`. Legacy encodings are translated before any rule runs.
+ * `security/authorization/`.
  */
 export function handlerTable(
   services: ReplicaServices,
@@ -59,6 +58,6 @@ export function handlerTable(
     }),
   );
   const handlers = new Map([...table].sort(([a], [b]) => a - b));
-  const guarded = withLegacyEncodings(bypassForOwnRequests(handlers, authorized(handlers, services)));
+  const guarded = bypassForOwnRequests(handlers, authorized(handlers, services));
   return intercepted(guarded, ports.intercept && withRejectionTracking(ports.intercept, services.rejections), image);
 }

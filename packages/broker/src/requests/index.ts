@@ -13,7 +13,6 @@ export type { Services } from "./dispatch/services.ts";
 export { apiVersionsHandler } from "./handlers/api-versions.ts";
 export { saslAuthenticateHandler } from "./handlers/sasl-authenticate.ts";
 export { saslHandshakeHandler } from "./handlers/sasl-handshake.ts";
-export { withLegacyEncodings } from "./legacy/legacy-encodings.ts";
 export { QuotaKeeper } from "./quotas/quota-keeper.ts";
 export { WindowedRate } from "./quotas/windowed-rate.ts";
 export { authenticationServices } from "./session/authentication-services.ts";

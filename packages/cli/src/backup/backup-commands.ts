@@ -1,8 +1,7 @@
 import { findBackup, listPoints, readFinalPoints, timeText } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
-import { backupOf, ClientError } from "@chronik/client";
+import { backupOf, ClientError, readHealth } from "@chronik/client";
 import { UsageError } from "@chronik/common";
-import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { printTable } from "../table.ts";
@@ -68,9 +67,8 @@ function locationOf(url: string): StoreLocation {
 export async function locate(flags: SourceFlags): Promise<StoreLocation> {
   if (flags.from !== undefined) return locationOf(flags.from);
   return withAdminCluster(flags, async (cluster) => {
-    const response = await cluster.request("any", describeHealth, {});
-    cluster.checkResponse(describeHealth, "the backup", response);
-    const backup = backupOf(response.health === null ? [] : [response.health]);
+    const health = await readHealth(cluster, "any");
+    const backup = backupOf(health === null ? [] : [health]);
     if (backup !== null) return locationOf(backup.location);
     throw new ClientError("REFUSED", "the cluster has no backup; set remote.storage.url, or name one with --from");
   });

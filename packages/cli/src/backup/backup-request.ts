@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ClientError, type Cluster, type Connection, isRetriableError } from "@chronik/client";
+import { ClientError, type Cluster, type Connection, isRetriableError, requireSupport } from "@chronik/client";
 import { errorCodes, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import { type BackupOperation, type BackupOutcome, createRestorePoint } from "@chronik/kafka-protocol/internal";
 import { occasionalNotes } from "./progress.ts";
@@ -27,7 +27,8 @@ export async function requestBackup<Api extends BackupOperation>(
   for (let retries = 0; ;) {
     try {
       const options = { versionMin };
-      const response = await (working?.request(api, request, options) ?? cluster.request("any", api, request, options));
+      const sending = working?.request(api, request, options) ?? cluster.request("any", api, request, options);
+      const response = await requireSupport("use the backup", sending);
       const { errorCode, failure } = response as BackupOutcome;
       checkAuthorized(cluster, api, request as NamedTopic, errorCode);
       if (failure === null) return response;

@@ -1,9 +1,10 @@
 /** Tells operators about the deleted topics that wait for the backup, which no Kafka API lists. */
+
 import { setTimeout as sleep } from "node:timers/promises";
-import { ClientError, type Cluster, RETRY_TIMEOUT_MS, withRetries } from "@chronik/client";
+import { ClientError, type Cluster, RETRY_TIMEOUT_MS, readHealth, withRetries } from "@chronik/client";
 import { counted } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { describeHealth, discardDeletedTopics } from "@chronik/kafka-protocol/internal";
+import { discardDeletedTopics } from "@chronik/kafka-protocol/internal";
 import { listError } from "../balance/plan.ts";
 import { note } from "../note.ts";
 
@@ -16,11 +17,7 @@ const PURGE = { polls: 20, delayMs: 250 };
  * @param names The topics of interest. Empty for all.
  */
 export async function noteOfflineDeletedTopics(cluster: Cluster, names: readonly string[]): Promise<boolean> {
-  const findings = await listIfAvailable(async () => {
-    const response = await cluster.request("any", describeHealth, {});
-    cluster.checkResponse(describeHealth, "the cluster", response);
-    return response.health?.findings ?? [];
-  });
+  const findings = await listIfAvailable(async () => (await readHealth(cluster, "any"))?.findings ?? []);
   const offline = findings.filter(
     ({ kind, topic }) =>
       kind === "offlineDeletedTopic" && topic !== null && (names.length === 0 || names.includes(topic)),
@@ -64,7 +61,7 @@ export async function checkDeletedReplicas(
   }
 }
 
-/** Returns nothing for Apache Kafka and older nodes, and for a user who lacks the permission on the cluster. */
+/** Returns nothing for Apache Kafka, and for a user who lacks the permission on the cluster. */
 async function listIfAvailable<Item>(list: () => Promise<readonly Item[]>): Promise<readonly Item[]> {
   try {
     return await withRetries(list);

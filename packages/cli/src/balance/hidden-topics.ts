@@ -4,7 +4,6 @@ import {
   type Cluster,
   keyOf,
   listReassignments,
-  type ReplicaSizes,
   type ReportedFinding,
   readReplicaSizes,
   readReplicasOn,
@@ -45,20 +44,10 @@ export async function readHiddenMoveCount(cluster: Cluster, visible: Partitions)
  * the node is down, so that it cannot list its replicas.
  */
 export async function readHiddenReplicaCount(cluster: Cluster, nodeId: number): Promise<number | null> {
-  const [nodes, sizes] = await Promise.all([readNodes(cluster), readSizesIfSupported(cluster)]);
+  const [nodes, sizes] = await Promise.all([readNodes(cluster), withRetries(() => readReplicaSizes(cluster))]);
   if (!isLive(nodeId, nodes)) return (await hasHiddenTopics(cluster, { nodes, unlisted: sizes })) ? null : 0;
   const stored = [...sizes.keys()].filter((key) => sizes.get(key)!.has(nodeId));
   return countHidden(cluster, stored);
-}
-
-/** Returns no replicas during a rolling upgrade from a version without DescribeLogDirs. */
-async function readSizesIfSupported(cluster: Cluster): Promise<ReplicaSizes> {
-  try {
-    return await withRetries(() => readReplicaSizes(cluster));
-  } catch (error) {
-    if (error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION) return new Map();
-    throw error;
-  }
 }
 
 async function countHidden(cluster: Cluster, partitionKeys: readonly string[]): Promise<number> {

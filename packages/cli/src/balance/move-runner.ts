@@ -170,7 +170,7 @@ export class MoveRunner {
 
   async #start(batch: readonly Reassignment[]): Promise<void> {
     const { throttle, rate } = this.#options;
-    // Corruption may have been found since the plan was approved, and older brokers do not check for it.
+    // Corruption may have been found since the plan was approved.
     this.#failures.push(...(await unsafeRemovals(this.#cluster, batch, this.#partitions)));
     if (this.#failures.length > 0) return;
     // A new target applies to the original replicas, so those are the sources of the copy.

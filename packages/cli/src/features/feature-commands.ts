@@ -1,6 +1,5 @@
-import { awaitConfigs, ClientError, type Cluster, changeConfigs } from "@chronik/client";
+import { awaitConfigs, ClientError, type Cluster, changeConfigs, readHealth } from "@chronik/client";
 import { updateFeatures } from "@chronik/kafka-protocol";
-import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
 import { readMembers } from "../members/members.ts";
@@ -116,9 +115,8 @@ async function readUpgradeNote(
 ): Promise<{ readonly message: string; readonly advice: string } | null> {
   const [newest] = nodes.toSorted((a, b) => (b.supportedLevel ?? 0) - (a.supportedLevel ?? 0));
   if (newest === undefined || (newest.supportedLevel ?? 0) <= featureLevel) return null;
-  const response = await cluster.request(newest.nodeId, describeHealth, {});
-  cluster.checkResponse(describeHealth, `node ${newest.nodeId}`, response);
-  const finding = response.health?.findings.find(({ kind }) => kind === "unfinalizedUpgrade");
+  const health = await readHealth(cluster, newest.nodeId);
+  const finding = health?.findings.find(({ kind }) => kind === "unfinalizedUpgrade");
   if (finding === undefined) return null;
   const commands = finding.commands.map(({ args }) => `: chronik ${args.join(" ")}`).join("");
   return { message: finding.message, advice: finding.advice + commands };

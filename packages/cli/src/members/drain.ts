@@ -120,7 +120,7 @@ function setCordons(cluster: Cluster, nodeIds: readonly number[], value: "*" | n
   });
 }
 
-/** Returns false if the node, or the feature level of its cluster, is too old. */
+/** Returns false for a version of Apache Kafka that has no cordons. */
 async function setCordon(cluster: Cluster, id: number, value: "*" | null): Promise<boolean> {
   if (!(await readConfigs(cluster, { type: "broker", id })).some(({ name }) => name === CORDON)) return false;
   try {

@@ -85,7 +85,7 @@ export function cancelJobCommand(topic: string, flags: JobFlags & ConfirmFlags, 
     const queue = await chooseQueue(cluster, topic, flags);
     if (flags.group !== undefined) await checkGroupExists(cluster, queue);
     const { what, fields } = await subjectOf(cluster, queue, id);
-    // Without a preview, the command needs no permission to read jobs, and works with older nodes.
+    // Without a preview, the command needs no permission to read jobs.
     if (dryRun || !yes) {
       const job = await findJob(cluster, queue, id, { states: ["delayed"] });
       if (job === null) throw notDelayed(queue, id, REMOVE_ADVICE);

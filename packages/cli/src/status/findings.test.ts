@@ -46,7 +46,7 @@ test("a single voter is a problem even if no node sends a report", () => {
   });
 });
 
-test("older nodes that share a host are one machine, which needs only one voter", () => {
+test("Kafka brokers that share a host are one machine, which needs only one voter", () => {
   const nodes = [1, 2, 3].map((nodeId) => {
     const role = nodeId === 1 ? "leader" : "learner";
     return { nodeId, address: { host: "host1", port: 9091 + nodeId }, state: "up", role } as NodeStatus;

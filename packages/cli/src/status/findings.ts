@@ -12,8 +12,7 @@ import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import type { LogDirs } from "./log-dirs.ts";
 
 /**
- * Combines the nodes' health reports. Apache Kafka and older Chronik nodes send none. That is only a note, because a
- * rolling upgrade waits for a healthy cluster while they run.
+ * Combines the nodes' health reports. Apache Kafka sends none, which is a note and not a problem.
  *
  * @param logDirs The responses of the live nodes; null for a node that did not respond.
  */
@@ -68,6 +67,6 @@ function checkUnreportedVoters(
 function notChecked(nodes: readonly number[]): HealthFinding {
   return clientFinding("notChecked", {
     message: `corruption, stalled moves and throttles were not checked on node ${nodes.join(", ")}`,
-    advice: "Apache Kafka and older versions of Chronik do not report them; see the logs of these nodes",
+    advice: "Apache Kafka does not report them; see the logs of these nodes",
   });
 }

@@ -1,15 +1,14 @@
 import {
-  ClientError,
   type Cluster,
   diskOf,
   type HealthReport,
   isRetriableError,
   keyOf,
+  readHealth,
   readNodeReport,
   within,
 } from "@chronik/client";
-import { type describeLogDirs, errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
-import { describeHealth } from "@chronik/kafka-protocol/internal";
+import type { describeLogDirs, ResponseOf } from "@chronik/kafka-protocol";
 import type { DiskStatus } from "./cluster-status.ts";
 import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
 
@@ -53,7 +52,6 @@ export async function readLogDirs(
     };
   } catch (error) {
     if (isRetriableError(error)) return null;
-    if (isOlderNode(error)) return { disk: null, isCordoned: false, sizes: new Map() };
     throw error;
   }
 }
@@ -61,18 +59,11 @@ export async function readLogDirs(
 /** @returns Null if the node does not respond or has no health reports. */
 export async function readHealthReport(cluster: Cluster, nodeId: number): Promise<HealthReport | null> {
   try {
-    const response = await within(TIMEOUT_MS, cluster.request(nodeId, describeHealth, {}));
-    cluster.checkResponse(describeHealth, `node ${nodeId}`, response);
-    return response.health;
+    return await within(TIMEOUT_MS, readHealth(cluster, nodeId));
   } catch (error) {
-    if (isRetriableError(error) || isOlderNode(error)) return null;
+    if (isRetriableError(error)) return null;
     throw error;
   }
-}
-
-/** During a rolling upgrade, some nodes run a version without DescribeLogDirs. They did respond to ApiVersions. */
-function isOlderNode(error: unknown): boolean {
-  return error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION;
 }
 
 type LogDir = ResponseOf<typeof describeLogDirs>["results"][number];

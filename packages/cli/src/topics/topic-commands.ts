@@ -7,12 +7,13 @@ import {
   findPartitions,
   jobLossOfTopicDeletion,
   RETRY_TIMEOUT_MS,
+  readHealth,
   removeTopics,
   requireUnprotected,
 } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
 import { createPartitions, errorCodes } from "@chronik/kafka-protocol";
-import { DELETION_PROTECTION, describeHealth } from "@chronik/kafka-protocol/internal";
+import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import type { MoveFlags } from "../balance/execute.ts";
 import { changeReplicationFactor } from "../balance/replication-factor.ts";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
@@ -149,7 +150,7 @@ export function undoAdvice(deleted: readonly string[]): string {
 /** False also if the cluster does not tell this user, or is not Chronik. The deletion has succeeded either way. */
 async function hasBackup(cluster: Cluster): Promise<boolean> {
   try {
-    return Boolean((await cluster.request("any", describeHealth, {})).health?.backup);
+    return Boolean((await readHealth(cluster, "any"))?.backup);
   } catch (error) {
     if (error instanceof ClientError) return false;
     throw error;

@@ -16,7 +16,6 @@ import type { ClientSettings } from "../client-settings.ts";
 import { authenticate } from "../sasl/authenticate.ts";
 import { type Advice, COMMAND_LINE_ADVICE } from "./advice.ts";
 import { FrameReader } from "./frame-reader.ts";
-import { LEGACY_ENCODINGS } from "./legacy-encodings.ts";
 import { openSocket } from "./open-socket.ts";
 import { isTlsRecord, tlsFailure } from "./tls-failure.ts";
 
@@ -134,7 +133,7 @@ export class Connection {
   }
 
   /**
-   * Sends a request. An operation that this broker does not advertise is sent in its legacy encoding, if it has one.
+   * Sends a request.
    *
    * @throws ClientError if no response arrives or the broker does not support the API.
    */
@@ -144,15 +143,6 @@ export class Connection {
     options: RequestOptions = {},
   ): Promise<ResponseOf<Api>> {
     const server = this.#versions.get(api.key);
-    const sendLegacy = server === undefined ? LEGACY_ENCODINGS.get(api.key) : undefined;
-    // A legacy encoding has only the fields of version 0.
-    if (sendLegacy !== undefined && !options.versionMin) {
-      const { timeoutMs = this.#settings.requestTimeoutMs } = options;
-      const response = sendLegacy(body, (carrier, carried, versions) =>
-        this.request(carrier, carried, { ...versions, timeoutMs }),
-      );
-      return response as Promise<ResponseOf<Api>>;
-    }
     const version = Math.min(api.versionMax, options.versionMax ?? api.versionMax, server?.maxVersion ?? -1);
     if (version < Math.max(api.versionMin, options.versionMin ?? 0, server?.minVersion ?? 0)) {
       const message = `the broker at ${this.#address} has no version of ${api.name} in common with this client`;

@@ -171,7 +171,7 @@ function partitionsIn({ topicPartitions }: Assignment): TopicPartition[] {
     .flatMap(({ topicName: topic, partitions }) => partitions.map((partition) => ({ topic, partition })));
 }
 
-/** Older brokers support neither ConsumerGroupDescribe nor ShareGroupDescribe. */
+/** Older versions of Apache Kafka support neither ConsumerGroupDescribe nor ShareGroupDescribe. */
 function nullIfUnsupported(error: unknown): null {
   if (error instanceof ClientError && error.code === "REFUSED") return null;
   throw error;

@@ -1,9 +1,11 @@
 /** Finds out which group a caller means that names only a topic. */
+
 import { QUEUE_PAUSED_TOPICS, QUEUE_TOPICS } from "@chronik/kafka-protocol/internal";
 import type { Cluster } from "../cluster.ts";
 import { configItems } from "../configs/configs.ts";
+import { isUnsupported } from "../unsupported.ts";
 import { findQueues } from "./find-queues.ts";
-import { isDenied, isUnsupported, unlessDenied } from "./inspection.ts";
+import { isDenied, unlessDenied } from "./inspection.ts";
 import { readGroupConfigs, valueIn } from "./queue-configs.ts";
 import { readStartOffsets } from "./queue-counts.ts";
 

@@ -1,13 +1,15 @@
 /** Reschedules and cancels delayed jobs, by writing to the queue's schedule topic. */
+
 import { nodeClock } from "@chronik/common";
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import { parseDedupJobId, SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
 import { RecordSender, type SentRecord } from "../records/record-sender.ts";
+import { unlessUnsupported } from "../unsupported.ts";
 import { jobIdIn, textOf } from "./dead-letter-headers.ts";
 import { headersOf, isUnnamedId, readStoredJobs, type StoredJob } from "./delayed-jobs.ts";
-import { isDenied, isUnsupported, unlessDenied } from "./inspection.ts";
+import { isDenied, unlessDenied } from "./inspection.ts";
 import { checkJobId } from "./job-entry.ts";
 import { QUEUE_HEADERS, type QueueName, scheduleTopicOf } from "./names.ts";
 import { readScheduler } from "./schedules.ts";
@@ -51,26 +53,21 @@ export async function rescheduleJob(cluster: Cluster, queue: QueueName, id: stri
 }
 
 /**
- * Cancels a job that is delayed or waits for a retry. Returns false if there is none. Older nodes find no retry.
+ * Cancels a job that is delayed or waits for a retry. Returns false if there is none.
  *
  * @throws ClientError
  */
 export async function cancelJob(cluster: Cluster, queue: QueueName, id: string): Promise<boolean> {
-  const storedIds = await findStoredIds(cluster, queue, id);
-  // The broker would reject the id of such an occurrence, under which it stores no job.
-  if (storedIds === null && Buffer.byteLength(id) > SCHEDULE_LIMITS.idBytesMax) return false;
-  // An ordinary topic with the schedule topic's name would accept the record.
-  if (storedIds === null && (await readScheduler(cluster, queue.topic)) === null) return false;
-  return cancel(cluster, queue, id, storedIds ?? [id]);
+  return cancel(cluster, queue, id, await findStoredIds(cluster, queue, id));
 }
 
 /**
- * Cancels only the retries of a job. Returns false if there are none, or if the node is too old to find them.
+ * Cancels only the retries of a job. Returns false if there are none.
  *
  * @throws ClientError
  */
 export async function cancelRetries(cluster: Cluster, queue: QueueName, id: string): Promise<boolean> {
-  const retryIds = (await findStoredIds(cluster, queue, id))?.filter((storedId) => storedId !== id) ?? [];
+  const retryIds = (await findStoredIds(cluster, queue, id)).filter((storedId) => storedId !== id);
   return cancel(cluster, queue, id, retryIds);
 }
 
@@ -122,15 +119,11 @@ async function findReleases(cluster: Cluster, queue: QueueName, id: string): Pro
   return releases;
 }
 
-/** Returns null if the node cannot look up jobs. */
-async function findStoredIds(cluster: Cluster, queue: QueueName, id: string): Promise<string[] | null> {
+/** Apache Kafka has no delayed jobs, even if one of its topics is named like a schedule topic. */
+async function findStoredIds(cluster: Cluster, queue: QueueName, id: string): Promise<string[]> {
   checkJobId(id);
-  try {
-    return (await findChangeable(cluster, queue, id, false)).map(({ storedId }) => storedId ?? id);
-  } catch (error) {
-    if (isUnsupported(error)) return null;
-    throw error;
-  }
+  const jobs = await unlessUnsupported(findChangeable(cluster, queue, id, false));
+  return jobs?.map(({ storedId }) => storedId ?? id) ?? [];
 }
 
 async function findChangeable(

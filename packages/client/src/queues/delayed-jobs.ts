@@ -1,4 +1,5 @@
 /** Lists and finds the jobs that wait in a queue's schedule topic. A page or a lookup takes two round trips. */
+
 import { isUtf8 } from "node:buffer";
 import {
   errorCodes,
@@ -12,8 +13,9 @@ import { DELAYED_JOBS_PER_PAGE_MAX, listDelayedJobs, RETRY_ID_PREFIX } from "@ch
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import { findPartitions } from "../topics/partitions.ts";
+import { requireSupport } from "../unsupported.ts";
 import { countOf, textOf } from "./dead-letter-headers.ts";
-import { isUnsupported, readSoon, requireSupport } from "./inspection.ts";
+import { readSoon } from "./inspection.ts";
 import { checkJobId, type JobEntry, toJobEntry } from "./job-entry.ts";
 import type { PageBuilder, PagePosition } from "./job-page.ts";
 import { NO_SCHEDULE_TOPIC, QUEUE_HEADERS, type QueueName, scheduleTopicOf } from "./names.ts";
@@ -73,14 +75,8 @@ export async function findDelayedJob(cluster: Cluster, queue: QueueName, id: str
  */
 export async function isDelayedForAllGroups(cluster: Cluster, queue: QueueName, id: string): Promise<boolean> {
   checkJobId(id);
-  try {
-    for await (const { group } of readStoredJobs(cluster, queue, id, false)) if (group === null) return true;
-    return false;
-  } catch (error) {
-    // An older node finds no retry by the id of its job.
-    if (isUnsupported(error)) return true;
-    throw error;
-  }
+  for await (const { group } of readStoredJobs(cluster, queue, id, false)) if (group === null) return true;
+  return false;
 }
 
 /**

@@ -72,22 +72,3 @@ export function isDenied(error: unknown): boolean {
   const code = error instanceof ClientError ? error.kafkaCode : null;
   return code === errorCodes.TOPIC_AUTHORIZATION_FAILED || code === errorCodes.GROUP_AUTHORIZATION_FAILED;
 }
-
-export function isUnsupported(error: unknown): boolean {
-  return error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION;
-}
-
-/**
- * Explains the failure of a request that only newer nodes know.
- *
- * @param task What the caller tries to do, such as "list the delayed jobs of emails".
- */
-export async function requireSupport<Result>(task: string, request: Promise<Result>): Promise<Result> {
-  try {
-    return await request;
-  } catch (cause) {
-    if (!isUnsupported(cause)) throw cause;
-    const message = `cannot ${task}: the node is Apache Kafka, or an older Chronik that needs an upgrade`;
-    throw new ClientError("REFUSED", message, { cause, kafkaCode: errorCodes.UNSUPPORTED_VERSION });
-  }
-}

@@ -1,10 +1,12 @@
 /** Lists and finds the jobs of a queue in any state. */
+
 import { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError } from "../cluster.ts";
+import { isUnsupported } from "../unsupported.ts";
 import { type DeadSearch, fillWithDeadJobs, findDeadJob } from "./dead-jobs.ts";
 import { checkLimit, isDeadLetterId } from "./dead-letter-log.ts";
 import { fillWithDelayedJobs, findDelayedJob } from "./delayed-jobs.ts";
-import { isDenied, isUnsupported } from "./inspection.ts";
+import { isDenied } from "./inspection.ts";
 import { checkJobId, JOB_STATES, type JobEntry, type JobState } from "./job-entry.ts";
 import { formatCursor, type JobPage, PageBuilder, type PagePosition, parseCursor } from "./job-page.ts";
 import type { QueueName } from "./names.ts";

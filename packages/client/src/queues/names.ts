@@ -14,7 +14,7 @@ export const QUEUE_HEADERS = {
   attempts: "chronik-attempts",
   /** The job's own backoff, as the JSON object `{ type, delay, maxDelay? }`. */
   backoff: "chronik-backoff",
-  /** The jitter of that backoff, from 0 to 1. It is separate, because older workers reject an unknown field there. */
+  /** The jitter of that backoff, from 0 to 1. */
   jitter: "chronik-backoff-jitter",
   /** Asks the worker to store the job's outcome. The value is the run id, which tells apart jobs with the same id. */
   keepOutcome: "chronik-keep-outcome",

@@ -36,7 +36,7 @@ export interface QueueCounts extends PartialResult {
 interface UnfinishedJobs extends PartialResult {
   readonly waiting: number;
   readonly active: number | null;
-  /** False if the cluster is Apache Kafka or an older Chronik. */
+  /** False if the cluster is Apache Kafka. */
   readonly reportsState: boolean;
   readonly warning: string | null;
 }

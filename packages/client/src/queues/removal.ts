@@ -1,4 +1,5 @@
 /** The steps that removing one job and draining a queue have in common. */
+
 import { errorCodes, type RecordHeader } from "@chronik/kafka-protocol";
 import { initializeShareState, RETRY_HEADERS, removeJobs, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
@@ -7,9 +8,10 @@ import type { SentRecord } from "../records/record-sender.ts";
 import { LATEST, offsetsOnLeader } from "../topics/offsets.ts";
 import { findLeaders } from "../topics/partitions.ts";
 import { findDeniedTopic } from "../topics/permissions.ts";
+import { requireSupport } from "../unsupported.ts";
 import { textOf } from "./dead-letter-headers.ts";
 import { freeingRecords, jobIdRelease, writeChanges } from "./delayed-job-changes.ts";
-import { readSoon, requireSupport, unlessDenied } from "./inspection.ts";
+import { readSoon, unlessDenied } from "./inspection.ts";
 import { type QueueName, scheduleTopicOf } from "./names.ts";
 import { readGroupConfigs } from "./queue-configs.ts";
 import { readStartOffsets } from "./queue-counts.ts";

@@ -65,6 +65,6 @@ async function checkSchedulingSupport(cluster: Cluster, topic: string): Promise<
   const [first] = await findPartitions(cluster, topic);
   const [found] = await withRetries(() => readQueueState(cluster, [first!], {}));
   if (found!.state !== null) return;
-  const message = `cannot list the schedules of ${topic}: the cluster is Apache Kafka, or a Chronik without scheduling`;
+  const message = `cannot list the schedules of ${topic}: the cluster is Apache Kafka`;
   throw new ClientError("REFUSED", message, { kafkaCode: errorCodes.UNSUPPORTED_VERSION });
 }

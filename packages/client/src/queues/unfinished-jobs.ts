@@ -1,12 +1,14 @@
 /** Lists waiting and active jobs: the leader reports their offsets, and their records are fetched. */
+
 import type { DecodedRecord, RecordHeader, ResponseOf } from "@chronik/kafka-protocol";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { listUnfinishedJobs, SCHEDULE_HEADERS, UNFINISHED_STATES } from "@chronik/kafka-protocol/internal";
 import type { Cluster } from "../cluster.ts";
 import type { IsolationLevel } from "../topics/isolation.ts";
 import { findLeaders, findPartitions, keyOf, type TopicPartition } from "../topics/partitions.ts";
+import { requireSupport } from "../unsupported.ts";
 import { countOf, ERROR_HEADER_PREFIX, textOf } from "./dead-letter-headers.ts";
-import { INSPECTION_TIMEOUT_MS, readSoon, requireSupport, unlessDenied } from "./inspection.ts";
+import { INSPECTION_TIMEOUT_MS, readSoon, unlessDenied } from "./inspection.ts";
 import { type JobEntry, toJobEntry } from "./job-entry.ts";
 import type { PageBuilder, PagePosition } from "./job-page.ts";
 import { QUEUE_HEADERS, type QueueName } from "./names.ts";

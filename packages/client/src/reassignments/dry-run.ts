@@ -1,8 +1,10 @@
 /** Predicts which changes of replicas a broker rejects, above all those that could delete the only intact copy. */
+
 import { errorCodes } from "@chronik/kafka-protocol";
 import { checkReassignments } from "@chronik/kafka-protocol/internal";
 import type { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
+import { unlessUnsupported } from "../unsupported.ts";
 import { partitionErrors, requestTopics, type TargetOf } from "./alter-request.ts";
 import type { Reassignment } from "./list.ts";
 import { estimateUnsafeCancellations, estimateUnsafeRemovals } from "./reported-faults.ts";
@@ -40,7 +42,8 @@ async function dryRun(
   if (moves.length === 0) return new Map();
   const body = { topics: requestTopics(moves, targetOf), timeoutMs: TIMEOUT_MS };
   return withRetries(async () => {
-    const response = await cluster.request("any", checkReassignments, body);
+    const response = await unlessUnsupported(cluster.request("any", checkReassignments, body));
+    if (response === null) return null;
     if (response.errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED) return null;
     if (response.errorCode === errorCodes.REQUEST_TIMED_OUT) return null;
     cluster.checkResponse(checkReassignments, "the reassignments", response);

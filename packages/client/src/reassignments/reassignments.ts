@@ -3,6 +3,7 @@ import { cancelReassignments as cancelOperation } from "@chronik/kafka-protocol/
 import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
 import { keyOf, type TopicPartition } from "../topics/partitions.ts";
+import { unlessUnsupported } from "../unsupported.ts";
 import { partitionErrors, requestTopics, type TargetOf } from "./alter-request.ts";
 import { findUnsafeCancellations } from "./dry-run.ts";
 import { listReassignments, type Reassignment } from "./list.ts";
@@ -33,7 +34,7 @@ export async function cancelReassignments(
 ): Promise<ReassignmentOutcome[]> {
   const selected = partitions && new Map(partitions.map((each) => [keyOf(each), each]));
   const moves = (await listReassignments(cluster)).filter((move) => selected?.has(keyOf(move)) ?? true);
-  // A cluster below feature level 19 does not reject them itself.
+  // Apache Kafka does not reject them itself.
   const rejected = new Map(await findUnsafeCancellations(cluster, moves));
   for (const move of moves) {
     const seen = selected?.get(keyOf(move));
@@ -65,20 +66,14 @@ function replacedError(move: Reassignment): ClientError {
   return new ClientError("REFUSED", `${keyOf(move)}: ${problem}`);
 }
 
-/** Apache Kafka and older nodes have no conditional cancellation, so they receive an unconditional one. */
+/** Apache Kafka has no conditional cancellation, so it receives an unconditional one. */
 async function cancelIfUnchanged(cluster: Cluster, moves: readonly Reassignment[]): Promise<ReassignmentOutcome[]> {
   const topics = [...Map.groupBy(moves, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map(({ partition: partitionIndex, from, to }) => ({ partitionIndex, from, to })),
   }));
-  try {
-    return await send(cluster, moves, () =>
-      cluster.request("any", cancelOperation, { topics, timeoutMs: RETRY_TIMEOUT_MS }),
-    );
-  } catch (error) {
-    if (!(error instanceof ClientError) || error.kafkaCode !== errorCodes.UNSUPPORTED_VERSION) throw error;
-    return alter(cluster, moves, () => null);
-  }
+  const request = () => cluster.request("any", cancelOperation, { topics, timeoutMs: RETRY_TIMEOUT_MS });
+  return (await unlessUnsupported(send(cluster, moves, request))) ?? alter(cluster, moves, () => null);
 }
 
 function alter(cluster: Cluster, moves: readonly Reassignment[], targetOf: TargetOf): Promise<ReassignmentOutcome[]> {

@@ -1,11 +1,11 @@
 /**
  * Estimates from health findings whether a change of replicas could delete the only intact copy. It is the fallback of
- * `dry-run.ts`, and the only protection in a cluster below feature level 19.
+ * `dry-run.ts`.
  */
-import { errorCodes } from "@chronik/kafka-protocol";
-import { describeHealth } from "@chronik/kafka-protocol/internal";
+
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
+import { readHealth } from "../node-report.ts";
 import { keyOf } from "../topics/partitions.ts";
 import { within } from "../within.ts";
 import { addedReplicas, type Reassignment } from "./list.ts";
@@ -128,19 +128,12 @@ async function withInSync(cluster: Cluster, moves: readonly Reassignment[]): Pro
   );
 }
 
-/** Returns the replica findings of those nodes that are up. Apache Kafka and older versions report none. */
+/** Returns the replica findings of those nodes that are up. Apache Kafka reports none. */
 async function readFindings(cluster: Cluster, nodeIds: ReadonlySet<number>): Promise<Map<number, Finding[]>> {
   if (nodeIds.size === 0) return new Map();
   const read = async (nodeId: number): Promise<Finding[]> => {
-    try {
-      const request = cluster.request(nodeId, describeHealth, {});
-      const response = await within(TIMEOUT_MS, request);
-      cluster.checkResponse(describeHealth, `node ${nodeId}`, response);
-      return response.health?.findings.filter((each) => isReplicaFault(each) || each.kind === "lostReplica") ?? [];
-    } catch (error) {
-      if (error instanceof ClientError && error.kafkaCode === errorCodes.UNSUPPORTED_VERSION) return [];
-      throw error;
-    }
+    const health = await within(TIMEOUT_MS, readHealth(cluster, nodeId));
+    return health?.findings.filter((each) => isReplicaFault(each) || each.kind === "lostReplica") ?? [];
   };
   return withRetries(async () => {
     const live = (await cluster.describe([])).brokers.filter(({ nodeId }) => nodeIds.has(nodeId));

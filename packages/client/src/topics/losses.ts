@@ -1,8 +1,9 @@
 /** Lists and acknowledges the possible losses of records that `chronik status` reports. */
-import { errorCodes, type ResponseOf } from "@chronik/kafka-protocol";
+
+import type { ResponseOf } from "@chronik/kafka-protocol";
 import { acknowledgeLosses } from "@chronik/kafka-protocol/internal";
-import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS, withRetries } from "../cluster.ts";
+import { requireSupport } from "../unsupported.ts";
 import { comparePartitions, keyOf } from "./partitions.ts";
 
 type Response = ResponseOf<typeof acknowledgeLosses>;
@@ -42,16 +43,11 @@ export async function* acknowledgeListedLosses(
   }
 }
 
-async function send(cluster: Cluster, losses: readonly RecordLoss[]): Promise<Response> {
-  try {
-    return await withRetries(async () => {
-      const response = await cluster.request("any", acknowledgeLosses, { losses, timeoutMs: RETRY_TIMEOUT_MS });
-      cluster.checkResponse(acknowledgeLosses, "the acknowledgment", response);
-      return response;
-    });
-  } catch (cause) {
-    if (!(cause instanceof ClientError) || cause.kafkaCode !== errorCodes.UNSUPPORTED_VERSION) throw cause;
-    const message = "Apache Kafka and earlier versions of Chronik cannot acknowledge losses; upgrade all nodes first";
-    throw new ClientError("REFUSED", message, { kafkaCode: cause.kafkaCode, cause });
-  }
+function send(cluster: Cluster, losses: readonly RecordLoss[]): Promise<Response> {
+  const sending = withRetries(async () => {
+    const response = await cluster.request("any", acknowledgeLosses, { losses, timeoutMs: RETRY_TIMEOUT_MS });
+    cluster.checkResponse(acknowledgeLosses, "the acknowledgment", response);
+    return response;
+  });
+  return requireSupport("acknowledge losses", sending);
 }

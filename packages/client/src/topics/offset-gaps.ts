@@ -7,7 +7,7 @@ import { keyOf, type TopicPartition } from "./partitions.ts";
 /** The offsets that restores have skipped, by {@link keyOf}. Partitions without any are absent. */
 export type OffsetGaps = ReadonlyMap<string, readonly OffsetGap[]>;
 
-/** Returns the gaps of the partitions' topics. Apache Kafka and earlier versions of Chronik have none. */
+/** Returns the gaps of the partitions' topics. Apache Kafka has none. */
 export async function readOffsetGaps(
   cluster: Cluster,
   partitions: readonly Pick<TopicPartition, "topic">[],

@@ -1,32 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
 import { array, bool, int16, int32, string } from "../schema/field.ts";
-import { CHRONIK_TAG } from "./chronik-tag.ts";
 
-const topic = {
-  name: string(),
-  partitions: array({
-    of: {
-      partitionIndex: int32(),
-      replicas: array({ nullable: true, default: null, of: int32() }),
-    },
-  }),
-} as const;
-
-const topicResponse = {
-  name: string(),
-  partitions: array({
-    of: {
-      partitionIndex: int32(),
-      errorCode: int16(),
-      errorMessage: string({ nullable: true }),
-    },
-  }),
-} as const;
-
-/**
- * Starts, changes and cancels partition reassignments (KIP-455). `dryRunTopics` and `dryRunResponses` are the legacy
- * encoding of Chronik's CheckReassignments. It leaves `topics` empty, so a broker that ignores it changes nothing.
- */
+/** Starts, changes and cancels partition reassignments (KIP-455). */
 export const alterPartitionReassignments = defineApi({
   key: 45,
   name: "AlterPartitionReassignments",
@@ -35,16 +10,35 @@ export const alterPartitionReassignments = defineApi({
   request: {
     timeoutMs: int32({ default: 60000 }),
     allowReplicationFactorChange: bool({ versions: "1+", default: true }),
-    topics: array({ of: topic }),
-    dryRunTopics: array({ tag: CHRONIK_TAG, of: topic }),
+    topics: array({
+      of: {
+        name: string(),
+        partitions: array({
+          of: {
+            partitionIndex: int32(),
+            replicas: array({ nullable: true, default: null, of: int32() }),
+          },
+        }),
+      },
+    }),
   },
   response: {
     throttleTimeMs: int32(),
     allowReplicationFactorChange: bool({ versions: "1+", ignorable: true, default: true }),
     errorCode: int16(),
     errorMessage: string({ nullable: true }),
-    responses: array({ of: topicResponse }),
-    dryRunResponses: array({ tag: CHRONIK_TAG, of: topicResponse }),
+    responses: array({
+      of: {
+        name: string(),
+        partitions: array({
+          of: {
+            partitionIndex: int32(),
+            errorCode: int16(),
+            errorMessage: string({ nullable: true }),
+          },
+        }),
+      },
+    }),
   },
 });
 

@@ -1,11 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
-import { array, int16, int32, string, struct } from "../schema/field.ts";
-import { CHRONIK_TAG } from "./chronik-tag.ts";
+import { array, int16, int32, string } from "../schema/field.ts";
 
-/**
- * Moves replicas between the log directories of a broker (KIP-113). `backup` is the legacy encoding of Chronik's
- * CreateRestorePoint, RestoreTopic and DescribeTopicRestore.
- */
+/** Moves replicas between the log directories of a broker (KIP-113). */
 export const alterReplicaLogDirs = defineApi({
   key: 34,
   name: "AlterReplicaLogDirs",
@@ -23,7 +19,6 @@ export const alterReplicaLogDirs = defineApi({
         }),
       },
     }),
-    backup: string({ versions: "2+", tag: CHRONIK_TAG, nullable: true, default: null }),
   },
   response: {
     throttleTimeMs: int32(),
@@ -37,13 +32,6 @@ export const alterReplicaLogDirs = defineApi({
           },
         }),
       },
-    }),
-    backup: struct({
-      versions: "2+",
-      tag: CHRONIK_TAG,
-      nullable: true,
-      default: null,
-      of: { errorCode: int16(), response: string(), change: string() },
     }),
   },
 });

@@ -1,12 +1,7 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
-import { healthReport } from "../operations/describe-health.ts";
-import { array, bool, int16, int32, int64, string, struct } from "../schema/field.ts";
-import { CHRONIK_TAG } from "./chronik-tag.ts";
+import { array, bool, int16, int32, int64, string } from "../schema/field.ts";
 
-/**
- * Describes the size and lag of the replicas in a broker's log directories. `includeHealth` and `health` are the legacy
- * encoding of Chronik's DescribeHealth.
- */
+/** Describes the size and lag of the replicas in a broker's log directories. */
 export const describeLogDirs = defineApi({
   key: 35,
   name: "DescribeLogDirs",
@@ -20,7 +15,6 @@ export const describeLogDirs = defineApi({
         partitions: array({ of: int32() }),
       },
     }),
-    includeHealth: bool({ versions: "2+", tag: CHRONIK_TAG, ignorable: true }),
   },
   response: {
     throttleTimeMs: int32(),
@@ -46,14 +40,6 @@ export const describeLogDirs = defineApi({
         usableBytes: int64({ versions: "4+", ignorable: true, default: -1 }),
         isCordoned: bool({ versions: "5+", ignorable: true }),
       },
-    }),
-    health: struct({
-      versions: "2+",
-      tag: CHRONIK_TAG,
-      ignorable: true,
-      nullable: true,
-      default: null,
-      of: healthReport,
     }),
   },
 });

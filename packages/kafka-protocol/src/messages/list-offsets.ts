@@ -1,14 +1,10 @@
 import { defineApi, type RequestInputOf, type RequestOf, type ResponseInputOf, type ResponseOf } from "../api.ts";
-import { queueState } from "../operations/describe-queue.ts";
-import { array, int8, int16, int32, int64, string, struct } from "../schema/field.ts";
-import { CHRONIK_TAG } from "./chronik-tag.ts";
-
-const EXTENSION = { versions: "6+", tag: CHRONIK_TAG, ignorable: true, nullable: true, default: null } as const;
+import { array, int8, int16, int32, int64, string } from "../schema/field.ts";
 
 /**
  * Looks an offset up by timestamp, or by one of the special values: −1 the end, −2 the start, −3 the largest timestamp
  * (version 7), −4 the start of the local log (8), −5 the end of the tiered part (9), −6 the earliest offset that
- * is not yet uploaded (11). `queueQuery` and `queueState` are the legacy encoding of Chronik's DescribeQueue.
+ * is not yet uploaded (11).
  */
 export const listOffsets = defineApi({
   key: 2,
@@ -31,15 +27,6 @@ export const listOffsets = defineApi({
       },
     }),
     timeoutMs: int32({ versions: "10+", ignorable: true }),
-    queueQuery: struct({
-      ...EXTENSION,
-      of: {
-        /** The group whose acquired records are counted. */
-        shareGroupId: string({ nullable: true, default: null }),
-        /** Requests the schedules whose ids follow this one, for the first schedule topic of the request. */
-        schedulesAfter: string({ nullable: true, default: null }),
-      },
-    }),
   },
   response: {
     throttleTimeMs: int32({ versions: "2+", ignorable: true }),
@@ -53,7 +40,6 @@ export const listOffsets = defineApi({
             timestamp: int64({ default: -1 }),
             offset: int64({ default: -1 }),
             leaderEpoch: int32({ versions: "4+", default: -1 }),
-            queueState: struct({ ...EXTENSION, of: queueState }),
           },
         }),
       },

@@ -1,8 +1,7 @@
 import { array, bool, int16, int32, int64, string, struct } from "../schema/field.ts";
 import { defineOperation } from "./operation.ts";
 
-/** DescribeLogDirs also carries this structure, under its own version numbers, so a new field must be tagged. */
-export const healthReport = {
+const healthReport = {
   metadataIndex: int64(),
   voters: array({ of: int32() }),
   toleratedFailures: int32(),
@@ -34,7 +33,7 @@ export const describeHealth = defineOperation({
   response: {
     throttleTimeMs: int32(),
     errorCode: int16(),
-    /** Null after an error, or if the broker has no health reports. */
+    /** Null after an error. */
     health: struct({ nullable: true, default: null, of: healthReport }),
   },
 });

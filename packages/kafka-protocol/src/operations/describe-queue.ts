@@ -1,8 +1,7 @@
 import { array, bool, int16, int32, int64, string, struct } from "../schema/field.ts";
 import { defineOperation } from "./operation.ts";
 
-/** ListOffsets also carries this structure, under its own version numbers, so a new field must be tagged. */
-export const queueState = {
+const queueState = {
   /** -1 without a group that the client may describe. */
   acquiredRecords: int64({ default: -1 }),
   /** Null unless this is a schedule topic. */
@@ -50,9 +49,9 @@ export const describeQueue = defineOperation({
             partitionIndex: int32(),
             errorCode: int16(),
             logStartOffset: int64({ default: -1 }),
-            /** Null after an error, or if the broker does not report it. */
+            /** Null after an error. */
             state: struct({ nullable: true, default: null, of: queueState }),
-            /** Whether retention stops at unfinished jobs. The legacy encoding does not have it. */
+            /** Whether retention stops at unfinished jobs. */
             isQueue: bool({ tag: 0 }),
           },
         }),

@@ -4,7 +4,7 @@ import { QUEUE_TOPICS } from "@chronik/kafka-protocol/internal";
 import { asUnsupported, configure, isInvalidConfig } from "./configs.ts";
 
 export const COPY_RECORD = "errors.deadletterqueue.copy.record.enable";
-/** Kafka rejects the name, as does an older Chronik. */
+/** Apache Kafka rejects the name. */
 export const COPY_HEADERS = "errors.deadletterqueue.copy.headers.enable";
 
 /** Returns the queues that a group has declared. */

@@ -34,7 +34,7 @@ const BACKOFF_MAX = "share.release.backoff.max.ms";
 const NO_DEAD_LETTERS_ADVICE =
   "the cluster does not support dead letters; to discard failed jobs, pass deadLetterTopic: false to setup()";
 const LIMIT_ADVICE: readonly (readonly [brokerMessage: RegExp, advice: string])[] = [
-  [/unknown.*backoff/i, "Apache Kafka and older versions of Chronik do not support backoff"],
+  [/unknown.*backoff/i, "Apache Kafka does not support backoff"],
   [
     /backoff\.(max\.)?ms=\d+ must be/,
     "for a longer backoff, use new Queue(topic, { brokers, defaultJobOptions: { backoff } })",

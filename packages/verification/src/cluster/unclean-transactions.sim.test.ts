@@ -4,7 +4,6 @@ import {
   alterPartitionReassignments,
   createTopics,
   decodeRecords,
-  describeLogDirs,
   electLeaders,
   errorCodes,
   fetch,
@@ -13,6 +12,7 @@ import {
   offsetFetch,
   readBatches,
 } from "@chronik/kafka-protocol";
+import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { runs } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
 import { TestClient } from "./testing/test-client.ts";
@@ -113,7 +113,7 @@ function setup(transactionVersion: number, fragile: string) {
   };
   /** Returns the commands that the partition's leader suggests for its hanging transactions. */
   const hanging = () => {
-    const { health } = client.request(client.leader(TOPIC, 0)!, describeLogDirs, { topics: [], includeHealth: true })!;
+    const { health } = client.request(client.leader(TOPIC, 0)!, describeHealth, {})!;
     const findings = health!.findings.filter(({ kind }) => kind === "hangingTransaction");
     return findings.map(({ commands, message }) => commands[0]?.args.join(" ") ?? message);
   };

@@ -55,24 +55,22 @@ test("fails only requests that match the filter", async () => {
 });
 
 test.each([
-  ["DescribeLogDirs", "DescribeHealth"],
-  ["ListOffsets", "DescribeQueue"],
-  ["AlterPartitionReassignments", "CheckReassignments"],
-  ["AlterPartitionReassignments", "CancelReassignments"],
-  ["AlterReplicaLogDirs", "CreateRestorePoint"],
-  ["AlterReplicaLogDirs", "RestoreTopic"],
-  ["AlterReplicaLogDirs", "DescribeTopicRestore"],
-])("the name %s also selects %s, which it used to carry", async (carrier, operation) => {
+  "DescribeHealth",
+  "DescribeQueue",
+  "CheckReassignments",
+  "CancelReassignments",
+  "CreateRestorePoint",
+  "RestoreTopic",
+  "DescribeTopicRestore",
+])("selects Chronik's own request %s by its name", async (operation) => {
   const cluster = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
   onTestFinished(() => cluster.close());
   const api = apiNamed(operation);
   const topics = [{ name: "orders", partitions: [{ partitionIndex: 0 }] }];
   kafka.failNext("Produce", "UNKNOWN_SERVER_ERROR");
-  for (const name of [carrier, operation]) {
-    kafka.failNext(name, "POLICY_VIOLATION");
-    expect(errorIn(api, await cluster.request(1, api, { topics }))).toBe(errorCodes.POLICY_VIOLATION);
-    expect(kafka.requests({ api: name }).at(-1)).toMatchObject({ api: operation, error: "POLICY_VIOLATION" });
-  }
+  kafka.failNext(operation, "POLICY_VIOLATION");
+  expect(errorIn(api, await cluster.request(1, api, { topics }))).toBe(errorCodes.POLICY_VIOLATION);
+  expect(kafka.requests({ api: operation }).at(-1)).toMatchObject({ api: operation, error: "POLICY_VIOLATION" });
 });
 
 test("closes the connection before or after the request takes effect", async () => {

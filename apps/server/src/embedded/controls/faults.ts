@@ -5,7 +5,7 @@ import { invalid } from "./control-error.ts";
 import { errorResponse } from "./error-response.ts";
 import { expectOptions } from "./known-options.ts";
 import { apiNamed, errorNamed, expectInteger } from "./named.ts";
-import { matchesApi, matchesFilter } from "./request-filter.ts";
+import { matchesFilter } from "./request-filter.ts";
 
 /** Applies a fault to a request. Must call `respond` instead of the request's own `respond`. */
 export type Effect = (request: InterceptedRequest, respond: (response: unknown) => void) => void;
@@ -66,9 +66,7 @@ export class Faults {
   take(request: InterceptedRequest, sessionTopicIds: readonly string[]): Effect | undefined {
     if (this.#waiting.length === 0) return undefined;
     const filtered = { ...request, clientId: request.context.clientId, sessionTopicIds };
-    const fault = this.#waiting.find(
-      ({ api, which }) => matchesApi(api, request.api) && matchesFilter(which, filtered),
-    );
+    const fault = this.#waiting.find(({ api, which }) => api.key === request.api.key && matchesFilter(which, filtered));
     if (fault === undefined) return undefined;
     if (--fault.left === 0) this.#waiting = this.#waiting.filter((each) => each !== fault);
     return fault.effect;

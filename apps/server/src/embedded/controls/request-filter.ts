@@ -1,31 +1,4 @@
-import {
-  type AnyApi,
-  alterPartitionReassignments,
-  alterReplicaLogDirs,
-  describeLogDirs,
-  listOffsets,
-} from "@chronik/kafka-protocol";
-import {
-  cancelReassignments,
-  checkReassignments,
-  createRestorePoint,
-  describeHealth,
-  describeQueue,
-  describeTopicRestore,
-  restoreTopic,
-} from "@chronik/kafka-protocol/internal";
 import type { RequestFilter } from "../types.ts";
-
-/** The key of the Kafka API that carried each operation in earlier releases (ADR 54), by the operation's key. */
-const LEGACY_CARRIERS: ReadonlyMap<number, number> = new Map([
-  [describeHealth.key, describeLogDirs.key],
-  [describeQueue.key, listOffsets.key],
-  [checkReassignments.key, alterPartitionReassignments.key],
-  [cancelReassignments.key, alterPartitionReassignments.key],
-  [createRestorePoint.key, alterReplicaLogDirs.key],
-  [restoreTopic.key, alterReplicaLogDirs.key],
-  [describeTopicRestore.key, alterReplicaLogDirs.key],
-]);
 
 /** Request fields that hold topic names. */
 const TOPIC_FIELDS = new Set(["topic", "name", "topicName", "topicNames", "resourceName"]);
@@ -41,11 +14,6 @@ export interface FilteredRequest {
 
 /** Resolves a topic id to its name. */
 export type TopicName = (topicId: string) => string | undefined;
-
-/** Returns whether a request has the selected API. Existing tests select an operation by its legacy carrier. */
-export function matchesApi(selected: AnyApi, received: AnyApi): boolean {
-  return selected.key === received.key || selected.key === LEGACY_CARRIERS.get(received.key);
-}
 
 /** Returns whether a request matches the filter. */
 export function matchesFilter({ topic, clientId }: RequestFilter, request: FilteredRequest): boolean {

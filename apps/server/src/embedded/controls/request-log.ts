@@ -2,7 +2,7 @@ import type { InterceptedRequest } from "@chronik/broker";
 import type { AnyApi } from "@chronik/kafka-protocol";
 import type { ReceivedRequest, RequestFilter } from "../types.ts";
 import { apiNamed } from "./named.ts";
-import { matchesApi, matchesFilter, type TopicName } from "./request-filter.ts";
+import { matchesFilter, type TopicName } from "./request-filter.ts";
 
 const REQUESTS_MAX = 10_000;
 const BYTES_MAX = 32 * 1024 * 1024;
@@ -74,7 +74,7 @@ export class Entry implements ReceivedRequest {
   }
 
   hasApi(selected: AnyApi): boolean {
-    return matchesApi(selected, this.#definition);
+    return selected.key === this.#definition.key;
   }
 
   fits(filter: RequestFilter): boolean {

@@ -26,9 +26,6 @@ import {
 /**
  * Maximum total number of array elements by API key, for requests whose items cannot all be handled over several event
  * loop turns. The decoder enforces it before it allocates an array, so it also bounds memory and authorization.
- *
- * The key is the one on the wire, so an operation's limit does not apply to its legacy encoding (ADR 54), which keeps
- * the limits that it was released with.
  */
 export const ELEMENT_LIMITS: ReadonlyMap<number, number> = new Map([
   // Most elements are acknowledgement types, of which there can be one per locked record.

@@ -64,8 +64,7 @@ export const CLUSTER_RULES = [
     whole(electLeaders, onCluster("alter"), electionsDenied),
   ),
   whole(describeLogDirs, onCluster("describe")),
-  whole(alterReplicaLogDirs, onCluster("alter"), ({ dirs, backup }, errorCode) => ({
-    ...(backup !== null && { backup: { errorCode } }),
+  whole(alterReplicaLogDirs, onCluster("alter"), ({ dirs }, errorCode) => ({
     results: dirs.flatMap(({ topics }) =>
       topics.map(({ name, partitions }) => ({
         topicName: name,

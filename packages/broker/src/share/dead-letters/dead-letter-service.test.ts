@@ -1,6 +1,5 @@
 import {
   createTopics,
-  describeLogDirs,
   findCoordinator,
   incrementalAlterConfigs,
   metadata,
@@ -8,6 +7,7 @@ import {
   shareFetch,
   shareGroupHeartbeat,
 } from "@chronik/kafka-protocol";
+import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { expect, it } from "vitest";
 import type { ShareGroupOptions } from "../../config/broker-options.ts";
 import { readMetrics } from "../../testing/read-metrics.ts";
@@ -71,7 +71,7 @@ it("keeps rejected records until the dead-letter topic exists and is enabled", (
 
 it("reports a finding while dead letters cannot be written", () => {
   const { sim, client, set } = afterRejection("dlq.jobs");
-  const findings = () => client.ask(describeLogDirs, { topics: [], includeHealth: true })!.health!.findings;
+  const findings = () => client.ask(describeHealth, {})!.health!.findings;
   sim.advance(3000);
   expect(findings()).toEqual([]);
   sim.advance(8000);

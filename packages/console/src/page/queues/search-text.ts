@@ -2,6 +2,5 @@ import type { Query } from "../address.ts";
 
 /** Returns what a view searches for, without the spaces that come with a pasted id or name. */
 export function searchTextOf(query: Query): string {
-  // Links of earlier releases name a dead letter with `letter`.
-  return (query.search ?? query.letter ?? "").trim();
+  return (query.search ?? "").trim();
 }

@@ -58,8 +58,8 @@ async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthRepo
   try {
     const request = readNodeReport(cluster, nodeId, { topics: [], includeHealth: true });
     const { logDirs, hasFailed, health } = await within(TIMEOUT_MS, request);
-    const older = { message: `node ${nodeId} runs a version that does not report corruption`, advice: "upgrade it" };
-    const report = health ?? clientFinding("notChecked", older);
+    const message = `node ${nodeId} does not report corruption`;
+    const report = health ?? clientFinding("notChecked", { message, advice: "see its log" });
     const space = await spaceFindings(cluster, nodeId, diskOf(logDirs));
     return [report, ...(hasFailed ? [failedDirectory(nodeId)] : []), ...space];
   } catch (error) {
