@@ -1,4 +1,4 @@
-import { Scope, wait } from "@chronik/wal/internal";
+import { Scope } from "@chronik/wal/internal";
 
 /**
  * A period in the life of a node, as one subsystem sees it. When it ends, the tasks that were started with `run` are
@@ -15,12 +15,5 @@ export class Lifetime extends Scope {
       this.onEnd(() => component.stop());
       component.start?.();
     }
-  }
-
-  /** Calls `stop` when the lifetime ends, or at once if it has ended. */
-  onEnd(stop: () => void): void {
-    if (this.isClosed) return stop();
-    // The step never completes, so the scope cancels it.
-    this.run(wait(() => stop));
   }
 }

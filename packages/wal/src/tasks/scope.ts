@@ -65,6 +65,13 @@ export class Scope implements TaskContext {
     });
   }
 
+  /** Calls `stop` when the scope closes, or at once if it is closed. */
+  onEnd(stop: () => void): void {
+    if (this.isClosed) return stop();
+    // The step never completes, so the scope cancels it.
+    this.run(wait(() => stop));
+  }
+
   /** Throws an error that no caller receives, or passes it to `onError`. */
   report(error: unknown): void {
     rethrowViolation(error);

@@ -85,6 +85,28 @@ it("runs only the latest task if a canceled one starts another", () => {
   expect(events).toEqual(["start latest", "finish latest", "end latest"]);
 });
 
+it("is idle when it calls back, so the callback can request the work again", () => {
+  const { time, slot } = setUp();
+  let runs = 0;
+  const request = (): void => slot.startIfIdle(sleep(100), () => ++runs < 3 && request());
+  request();
+  request();
+  time.advance(1000);
+  expect(runs).toBe(3);
+});
+
+it("does not call back for a task that was canceled while it executed", () => {
+  const { time, slot, events } = setUp();
+  function* canceling(): Task {
+    yield* sleep(1);
+    slot.cancel();
+    events.push("returned");
+  }
+  slot.start(canceling(), () => events.push("done"));
+  time.advance(1);
+  expect(events).toEqual(["returned"]);
+});
+
 it("passes on the exception of a task, and is idle afterward", () => {
   const { time, slot } = setUp();
   function* failing(): Task {
