@@ -1,8 +1,7 @@
 import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
-import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, TaskSlot } from "@chronik/wal/internal";
 import type { ShardWriter } from "../coordinator/index.ts";
 import type { TopicImage } from "../metadata/index.ts";
-import type { Timers } from "../ports.ts";
 import type { CommittedOffset } from "./group-metadata.ts";
 import type { HostedGroups } from "./hosted-groups.ts";
 import { inBatches } from "./record-batches.ts";
@@ -18,7 +17,7 @@ interface DeletedOffsetsSetup {
   readonly writer: Pick<ShardWriter<StoredRecord>, "unapplied">;
   readonly groups: Pick<HostedGroups, "append">;
   readonly topics: TopicNames;
-  readonly timers: Timers;
+  readonly scope: Scope;
 }
 
 /** What one key of the log will hold once the appends in flight have committed. */
@@ -52,13 +51,13 @@ export interface DeletionChange {
  */
 export class DeletedOffsets {
   readonly #setup: DeletedOffsetsSetup;
-  /** Set while an update is due. */
-  #timer: TimerHandle | null = null;
+  /** Runs while an update is due. */
+  readonly #dueUpdate: TaskSlot;
   #awaitsMarkers = false;
-  #isClosed = false;
 
   constructor(setup: DeletedOffsetsSetup) {
     this.#setup = setup;
+    this.#dueUpdate = new TaskSlot(setup.scope);
     setup.image.onDisplaced = () => this.#updateAfter(0);
     // The previous coordinator may not have finished.
     if (setup.image.deletedOffsets.size > 0 || setup.image.displaced.size > 0 || setup.topics.deleted?.().size)
@@ -85,7 +84,7 @@ export class DeletedOffsets {
 
   /** Must be called before an offset is written, which could replace one that has yet to move. */
   beforeCommit(): void {
-    if (this.#timer !== null) this.update();
+    if (this.#dueUpdate.isRunning) this.update();
   }
 
   transactionEnded(): void {
@@ -94,9 +93,8 @@ export class DeletedOffsets {
 
   /** Moves the offsets of the deleted topics, and removes those of the purged ones. */
   update({ deleted, purged }: DeletionChange = { deleted: [], purged: [] }): void {
-    if (this.#isClosed) return;
-    this.#timer?.cancel();
-    this.#timer = null;
+    if (this.#setup.scope.isClosed) return;
+    this.#dueUpdate.cancel();
     this.#awaitsMarkers = false;
     const { image, topics } = this.#setup;
     const byName = topics.deleted?.() ?? new Map<string, readonly TopicImage[]>();
@@ -150,11 +148,6 @@ export class DeletedOffsets {
     for (const [groupId, records] of changes) this.#append(groupId, records);
   }
 
-  close(): void {
-    this.#isClosed = true;
-    this.#timer?.cancel();
-  }
-
   #append(groupId: string, records: ReadonlyMap<OffsetRecord, readonly StoredRecord[]>): void {
     for (const batch of inBatches([...records.keys()])) {
       const all = batch.flatMap((first) => [first, ...records.get(first)!]);
@@ -165,7 +158,7 @@ export class DeletedOffsets {
   }
 
   #updateAfter(delayMs: number): void {
-    if (!this.#isClosed) this.#timer ??= this.#setup.timers.set(delayMs, () => this.update());
+    this.#dueUpdate.startIfIdle(sleep(delayMs), () => this.update());
   }
 
   /** An offset has no topic id if it was committed with a retention time, or by an early version. */

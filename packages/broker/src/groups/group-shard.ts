@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { TimerHandle } from "@chronik/wal";
+import { Scope, sleep, type Task } from "@chronik/wal/internal";
 import type { CoordinatorPorts, CoordinatorShard, LedPartition } from "../coordinator/index.ts";
 import { type ShardWriter, StampClock, storingError } from "../coordinator/index.ts";
 import type { AddPartitions, TransactionEnd } from "../partitions/index.ts";
@@ -48,7 +48,7 @@ export class GroupShard implements CoordinatorShard {
   readonly #image: ShardImage;
   readonly #writer: ShardWriter<StoredRecord>;
   readonly #groups: HostedGroups;
-  #expiryTimer: TimerHandle | null = null;
+  readonly #scope: Scope;
 
   /** `image` is the committed content of the log; `writer` updates it. */
   constructor(setup: {
@@ -62,6 +62,7 @@ export class GroupShard implements CoordinatorShard {
     shares: ShareGroupServices;
   }) {
     const { at, image, writer, ports, options, transactions, subscriptions } = setup;
+    this.#scope = new Scope(ports.timers);
     this.#ports = ports;
     this.#options = options;
     this.#image = image;
@@ -72,7 +73,7 @@ export class GroupShard implements CoordinatorShard {
     const { topics } = subscriptions;
     const shareGroups = new HostedShareGroups({ ...setup, topics, others: groups });
     this.shareGroups = shareGroups;
-    this.deletedOffsets = new DeletedOffsets({ image, writer, groups, topics, timers: ports.timers });
+    this.deletedOffsets = new DeletedOffsets({ image, writer, groups, topics, scope: this.#scope });
     this.commits = new OffsetCommits({
       deleted: this.deletedOffsets,
       at,
@@ -85,7 +86,7 @@ export class GroupShard implements CoordinatorShard {
       topics,
     });
     this.restoredOffsets = new RestoredOffsets({ image, writer, groups, stamps, topics, deleted: this.deletedOffsets });
-    this.#scheduleExpiry();
+    this.#scope.run(this.#expirePeriodically());
   }
 
   /** The committed state of each group, for metrics. Abandoned groups are left out, so that they cost no series. */
@@ -216,8 +217,7 @@ export class GroupShard implements CoordinatorShard {
 
   /** Closes the shard on loss of leadership or shutdown. Pending requests fail with NOT_COORDINATOR. */
   close(): void {
-    this.#expiryTimer?.cancel();
-    this.deletedOffsets.close();
+    this.#scope.close();
     this.shareGroups.close();
     this.#groups.close(errorCodes.NOT_COORDINATOR);
   }
@@ -270,13 +270,12 @@ export class GroupShard implements CoordinatorShard {
     });
   }
 
-  #scheduleExpiry(): void {
-    const { expirationTimers, timers } = this.#ports;
-    this.#expiryTimer = (expirationTimers ?? timers).set(this.#options.offsetsRetentionCheckIntervalMs, () => {
+  *#expirePeriodically(): Task {
+    for (;;) {
+      yield* sleep(this.#options.offsetsRetentionCheckIntervalMs, this.#ports.expirationTimers);
       this.#expire();
       this.#deleteSurplusGroups();
-      this.#scheduleExpiry();
-    });
+    }
   }
 
   #expire(): void {

@@ -1,5 +1,5 @@
 import { UNTIL_FINISHED_MS } from "@chronik/kafka-protocol/internal";
-import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, type Task, TaskSlot, wait } from "@chronik/wal/internal";
 import type { TopicImage } from "../metadata/index.ts";
 import type { ScheduleLog } from "./schedule-log.ts";
 import type { ScheduleState } from "./schedule-state.ts";
@@ -10,6 +10,7 @@ const INTERVAL_MS = 5000;
 const FREED_PER_SWEEP_MAX = 20_000;
 
 export interface DedupSweepOptions {
+  readonly scope: Scope;
   readonly services: ScheduleServices;
   readonly state: ScheduleState;
   readonly log: ScheduleLog;
@@ -37,53 +38,48 @@ interface Barrier {
 export class DedupSweep {
   readonly #options: DedupSweepOptions;
   #barrier: Barrier | null = null;
-  #isRunning = false;
-  #timer: TimerHandle | null = null;
+  readonly #sweeps: TaskSlot;
 
   constructor(options: DedupSweepOptions) {
     this.#options = options;
+    this.#sweeps = new TaskSlot(options.scope);
   }
 
   /** Schedules a sweep if an id is held until its job has finished. */
   resume(): void {
-    const { services, state, log } = this.#options;
-    if (this.#isRunning || !state.mayHoldIds || !log.isLed) return;
-    this.#isRunning = true;
-    this.#timer = services.ports.timers.set(INTERVAL_MS, () =>
-      this.#sweep(() => {
-        this.#isRunning = false;
-        this.resume();
-      }),
-    );
+    if (!this.#sweeps.isRunning && this.#isNeeded()) this.#sweeps.start(this.#sweepWhileNeeded());
   }
 
-  stop(): void {
-    this.#timer?.cancel();
+  #isNeeded(): boolean {
+    const { state, log } = this.#options;
+    return state.mayHoldIds && log.isLed;
   }
 
-  #sweep(done: () => void): void {
+  *#sweepWhileNeeded(): Task {
+    while (this.#isNeeded()) {
+      yield* sleep(INTERVAL_MS);
+      yield* this.#sweep();
+    }
+  }
+
+  *#sweep(): Task {
     const { services, state, log, wake } = this.#options;
+    const { progress } = services;
     const target = this.#options.target();
-    if (typeof target === "string" || !log.isLed) return done();
+    if (typeof target === "string" || !log.isLed) return;
     const barrier = this.#barrier;
-    if (barrier?.topicId !== target.topicId) return this.#setBarrier(target, done);
-    services.progress.hasFinished(target, barrier.endOffsets, (isFinished) => {
-      if (!isFinished || !log.isLed || !log.isLoaded) return done();
+    if (barrier?.topicId === target.topicId) {
+      const isFinished = yield* wait<boolean>((done) => progress.hasFinished(target, barrier.endOffsets, done));
+      if (!isFinished || !log.isLed || !log.isLoaded) return;
       const position = { dueMs: UNTIL_FINISHED_MS, offset: barrier.offset };
       // The dispatcher deletes a taken id that is due.
       for (const entry of state.index.unaccompanied(TYPES.takenId, position, FREED_PER_SWEEP_MAX)) {
         state.postpone(entry, Math.floor(nowMsOf(services)));
       }
       wake();
-      this.#setBarrier(target, done);
-    });
-  }
-
-  #setBarrier(target: TopicImage, done: () => void): void {
+    }
     const offset = this.#options.deliveredOffset();
-    this.#options.services.progress.endOffsets(target, (endOffsets) => {
-      this.#barrier = endOffsets && { offset, topicId: target.topicId, endOffsets };
-      done();
-    });
+    const endOffsets = yield* wait<readonly number[] | null>((done) => progress.endOffsets(target, done));
+    this.#barrier = endOffsets && { offset, topicId: target.topicId, endOffsets };
   }
 }

@@ -1,6 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
+import { Scope } from "@chronik/wal/internal";
 import { ownTopicConfig, SCHEDULE_JOBS_MAX, TOPIC_CONFIGS } from "../config/index.ts";
 import { LEVELS, scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
 import {
@@ -63,9 +64,10 @@ export class SchedulePartition {
   readonly #state: ScheduleState;
   readonly #log: ScheduleLog;
   readonly #dispatcher: Dispatcher;
+  readonly #scope: Scope;
   readonly #sweep: DedupSweep;
   readonly #lister: DelayedLister;
-  /** Null while a step is in flight. */
+  /** Null while a step is in flight. It is not a task, because each produce request may move it forward. */
   #timer: { readonly handle: TimerHandle; readonly atMs: number } | null = null;
   #stepSinceMs = 0;
   /** Cron expressions that producers have sent in this event loop turn. */
@@ -83,7 +85,12 @@ export class SchedulePartition {
     const parts = { services, state, log, target: () => this.#openTarget(), wake: () => this.#wake(-Infinity) };
     this.#dispatcher = new Dispatcher({ ...parts, topic: partition.topic });
     this.#lister = new DelayedLister({ state, log, pending: () => this.#dispatcher.pending });
-    this.#sweep = new DedupSweep({ ...parts, deliveredOffset: () => this.#dispatcher.deliveredOffset });
+    this.#scope = new Scope(services.ports.timers);
+    this.#sweep = new DedupSweep({
+      ...parts,
+      scope: this.#scope,
+      deliveredOffset: () => this.#dispatcher.deliveredOffset,
+    });
     this.#sleep(0);
   }
 
@@ -184,7 +191,7 @@ export class SchedulePartition {
   close(): void {
     this.#log.close();
     this.#timer?.handle.cancel();
-    this.#sweep.stop();
+    this.#scope.close();
     this.#lister.close();
   }
 

@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { TimerHandle } from "@chronik/wal";
+import { Scope, sleep, TaskSlot } from "@chronik/wal/internal";
 import type { TopicId } from "../../metadata/index.ts";
 import { failedHeartbeat, type HeartbeatResult } from "../consumer/heartbeat-messages.ts";
 import { type RecordKey, UnstoredRecords } from "../consumer/unstored-records.ts";
@@ -50,13 +50,16 @@ export class ShareGroup {
   #closedError: number = errorCodes.NONE;
   #isMaintenanceQueued = false;
   #initializingSinceMs: number | null = null;
-  #retryTimer: TimerHandle | null = null;
+  readonly #scope: Scope;
+  readonly #retry: TaskSlot;
   /** When the next check for lost state is due. Infinite while one is running. */
   #stateCheckAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(groupId: string, stored: StoredShareGroup | null, ports: ShareGroupPorts) {
     this.groupId = groupId;
     this.#ports = ports;
+    this.#scope = new Scope(ports.timers);
+    this.#retry = new TaskSlot(this.#scope);
     this.#records = new UnstoredRecords<ShareGroupRecord>((key) => this.#recordOf(key), ports.persist);
     this.#states = new PartitionStates({ groupId, stored: stored?.partitions ?? null }, ports, (done) => {
       this.#records.touch("sharePartitions");
@@ -65,6 +68,7 @@ export class ShareGroup {
     });
     const owner = {
       groupId,
+      scope: this.#scope,
       assignable: () => this.#states.initialized,
       touch: (kind: ShareGroupRecord["kind"], memberId?: string) => this.#records.touch(kind, memberId),
       onExpired: () => this.#store(() => {}),
@@ -93,7 +97,7 @@ export class ShareGroup {
     const heartbeatIntervalMs = member === undefined ? 0 : this.#intervalMs(member, isIncomplete);
     this.#store((error) => respond(error ? failedHeartbeat(error) : { ...result, heartbeatIntervalMs }));
     if (member !== undefined) this.#checkStates();
-    if (isIncomplete && this.#retryTimer === null) this.maintain();
+    if (isIncomplete && !this.#retry.isRunning) this.maintain();
   }
 
   /** Sets the start offsets of partitions, and discards the state of their records. */
@@ -225,8 +229,7 @@ export class ShareGroup {
   /** Stops all timers and writes. Pending admin requests fail with `error`. */
   close(error: number): void {
     this.#closedError = error;
-    this.#members.close();
-    this.#retryTimer?.cancel();
+    this.#scope.close();
   }
 
   /** Returns the heartbeat interval, which is short while the member waits for partitions or for its topics. */
@@ -276,11 +279,7 @@ export class ShareGroup {
   }
 
   #retryLater(): void {
-    if (this.#closedError !== errorCodes.NONE) return;
-    this.#retryTimer ??= this.#ports.timers.set(RETRY_INTERVAL_MS, () => {
-      this.#retryTimer = null;
-      this.maintain();
-    });
+    this.#retry.startIfIdle(sleep(RETRY_INTERVAL_MS), () => this.maintain());
   }
 
   /** Writes the changed records. Calls `done`, possibly before returning, with 0 or an error code. */

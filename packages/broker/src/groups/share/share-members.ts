@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, TaskSlot } from "@chronik/wal/internal";
 import { failedHeartbeat, type HeartbeatResult } from "../consumer/heartbeat-messages.ts";
 import { type Partitions, samePartitions, topicPartitionsOf } from "../consumer/owned-partitions.ts";
 import { TIMER_LATENESS_MS_MAX } from "../group-options.ts";
@@ -20,6 +20,8 @@ export interface ShareMember {
 /** The group that the members belong to. */
 export interface MembersOwner {
   readonly groupId: string;
+  /** Closes with the group. */
+  readonly scope: Scope;
   /** Returns the partitions that may be assigned. */
   assignable(): Partitions;
   /** Marks a record as changed. */
@@ -40,12 +42,14 @@ export class ShareMembers {
   readonly #ports: ShareGroupPorts;
   readonly #members = new Map<string, ShareMember>();
   #epoch: number;
-  #timer: { readonly handle: TimerHandle; readonly atMs: number } | null = null;
+  readonly #sessionCheck: TaskSlot;
+  #sessionCheckAtMs = 0;
 
   /** The sessions of stored members restart. */
   constructor(owner: MembersOwner, ports: ShareGroupPorts, stored: StoredShareGroup | null) {
     this.#owner = owner;
     this.#ports = ports;
+    this.#sessionCheck = new TaskSlot(owner.scope);
     this.#epoch = Math.max(stored?.epoch ?? 0, stored?.targetEpoch ?? 0);
     for (const [memberId, { metadata, target, assignment }] of stored?.members ?? []) {
       // A change can span several batches, of which only the first ones may have been committed.
@@ -127,10 +131,6 @@ export class ShareMembers {
     }
   }
 
-  close(): void {
-    this.#timer?.handle.cancel();
-  }
-
   /** Returns the error response, or null. */
   #check(member: ShareMember | undefined, epoch: number): HeartbeatResult | null {
     const { sizeMax } = this.#ports;
@@ -189,14 +189,13 @@ export class ShareMembers {
 
   /** A timer that fires early is cheaper than one that is reset on every heartbeat. */
   #wakeBy(atMs: number): void {
-    if (this.#timer !== null && this.#timer.atMs <= atMs) return;
-    this.#timer?.handle.cancel();
+    if (this.#sessionCheck.isRunning && this.#sessionCheckAtMs <= atMs) return;
+    this.#sessionCheckAtMs = atMs;
     const delayMs = Math.max(0, Math.ceil(atMs - this.#ports.clock.monotonicMs()));
-    this.#timer = { atMs, handle: this.#ports.timers.set(delayMs, () => this.#expire(atMs)) };
+    this.#sessionCheck.start(sleep(delayMs), () => this.#expire(atMs));
   }
 
   #expire(dueMs: number): void {
-    this.#timer = null;
     const nowMs = this.#ports.clock.monotonicMs();
     const memberIds: string[] = [];
     for (const member of this.#members.values()) {

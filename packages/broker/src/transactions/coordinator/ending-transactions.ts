@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { TimerHandle } from "@chronik/wal";
+import { nextTurn, type Scope, sleep, type Task, TaskSlot, wait } from "@chronik/wal/internal";
 import type { LedPartition } from "../../coordinator/index.ts";
 import type { TransactionEnd } from "../../partitions/index.ts";
 import type { MarkerWritten } from "../delivery/ports.ts";
@@ -11,8 +11,10 @@ import { isEnding, listPartitions, type TransactionMetadata } from "./transactio
 const RETRY_MS = 100;
 
 export interface EndingTransactionsOptions {
+  /** Closes when the leadership ends. */
+  readonly scope: Scope;
   readonly at: LedPartition;
-  readonly ports: Pick<TransactionPorts, "delivery" | "timers" | "logger">;
+  readonly ports: Pick<TransactionPorts, "delivery" | "logger">;
   readonly outcomes: Pick<OutcomeHistory, "markerWritten">;
   /** Called if a partition has seen a later epoch of the id's producer than this coordinator has. */
   readonly epochIsStale: (transactionalId: string) => void;
@@ -33,12 +35,12 @@ export class EndingTransactions {
   readonly #options: EndingTransactionsOptions;
   /** By transactional id. */
   readonly #ending = new Map<string, TransactionMetadata>();
-  readonly #cancels = new Map<string, () => void>();
   readonly #unwritten = new Set<string>();
-  #timer: TimerHandle | null = null;
+  readonly #retry: TaskSlot;
 
   constructor(options: EndingTransactionsOptions) {
     this.#options = options;
+    this.#retry = new TaskSlot(options.scope);
   }
 
   /** Called when an id's state changes. `metadata` is undefined if the id was removed. */
@@ -51,35 +53,22 @@ export class EndingTransactions {
     this.#unwritten.delete(transactionalId);
     if (isOver) return;
     this.#ending.set(transactionalId, metadata);
-    // Deferred, because the caller is still applying the log.
-    this.#options.ports.timers.defer(() => {
-      if (this.#ending.get(transactionalId) === metadata) this.#deliver(transactionalId, metadata);
-    });
+    this.#options.scope.run(this.#deliver(transactionalId, metadata));
   }
 
-  close(): void {
-    this.#ending.clear();
-    this.#timer?.cancel();
-    for (const cancel of this.#cancels.values()) cancel();
-    this.#cancels.clear();
-  }
-
-  #deliver(transactionalId: string, ending: TransactionMetadata): void {
+  *#deliver(transactionalId: string, ending: TransactionMetadata): Task {
+    // The caller is still applying the log.
+    yield* nextTurn();
+    if (this.#ending.get(transactionalId) !== ending) return;
     const partitions = listPartitions(ending.partitions);
     if (partitions.length === 0) return this.#complete(transactionalId);
-    let isDone = false;
-    const done = (error: number) => {
-      isDone = true;
-      this.#cancels.delete(transactionalId);
-      if (error === errorCodes.NONE) this.#complete(transactionalId);
-      else if (!this.#ending.has(transactionalId)) return;
-      else if (error === errorCodes.INVALID_PRODUCER_EPOCH) this.#superseded(transactionalId, ending);
-      else this.#fenced(transactionalId, ending, error);
-    };
     const { ports, outcomes } = this.#options;
     const written: MarkerWritten = (at, position) => outcomes.markerWritten(ending.producerId, at, position);
-    const cancel = ports.delivery.deliver(this.#endOf(ending), partitions, done, written);
-    if (!isDone) this.#cancels.set(transactionalId, cancel);
+    const error = yield* wait<number>((done) => ports.delivery.deliver(this.#endOf(ending), partitions, done, written));
+    if (!this.#ending.has(transactionalId)) return;
+    if (error === errorCodes.NONE) this.#complete(transactionalId);
+    else if (error === errorCodes.INVALID_PRODUCER_EPOCH) this.#superseded(transactionalId, ending);
+    else this.#fenced(transactionalId, ending, error);
   }
 
   #endOf({ status, producerId, producerEpoch, transactionVersion }: TransactionMetadata): TransactionEnd {
@@ -117,7 +106,7 @@ export class EndingTransactions {
 
   #complete(transactionalId: string): void {
     const ending = this.#ending.get(transactionalId);
-    if (ending === undefined) return;
+    if (ending === undefined || this.#options.scope.isClosed) return;
     this.#options.complete(transactionalId, ending, (error) => {
       if (error !== errorCodes.NONE && this.#ending.has(transactionalId)) this.#retryLater(transactionalId);
     });
@@ -125,8 +114,7 @@ export class EndingTransactions {
 
   #retryLater(transactionalId: string): void {
     this.#unwritten.add(transactionalId);
-    this.#timer ??= this.#options.ports.timers.set(RETRY_MS, () => {
-      this.#timer = null;
+    this.#retry.startIfIdle(sleep(RETRY_MS), () => {
       const due = [...this.#unwritten];
       this.#unwritten.clear();
       for (const id of due) this.#complete(id);

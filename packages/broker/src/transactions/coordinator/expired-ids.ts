@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { TimerHandle } from "@chronik/wal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import type { TransactionOptions } from "../../config/index.ts";
 import type { TransactionPorts } from "./ports.ts";
 import type { TransactionMetadata } from "./transaction-metadata.ts";
@@ -11,7 +11,7 @@ const RECORD_OVERHEAD_BYTES = 64;
 const BYTES_PER_CODE_UNIT = 3;
 
 export interface ExpiredIdsOptions {
-  readonly ports: Pick<TransactionPorts, "retentionTime" | "timers" | "expirationTimers" | "logger">;
+  readonly ports: Pick<TransactionPorts, "retentionTime" | "expirationTimers" | "logger">;
   readonly options: Pick<TransactionOptions, "idExpirationMs" | "idExpirationIntervalMs">;
   readonly state: { readonly transactions: ReadonlyMap<string, TransactionMetadata> };
   /** Removes the ids that are not currently in use, and reports their count. */
@@ -19,46 +19,30 @@ export interface ExpiredIdsOptions {
 }
 
 /** Periodically removes transactional ids that have been idle for longer than the expiration time. */
-export class ExpiredIds {
-  readonly #options: ExpiredIdsOptions;
-  #timer: TimerHandle;
-
-  constructor(options: ExpiredIdsOptions) {
-    this.#options = options;
-    this.#timer = this.#schedule();
-  }
-
-  close(): void {
-    this.#timer.cancel();
-  }
-
-  #schedule(): TimerHandle {
-    const { ports, options } = this.#options;
-    return (ports.expirationTimers ?? ports.timers).set(options.idExpirationIntervalMs, () => {
-      this.#timer = this.#schedule();
-      for (const ids of batches(this.#expired()))
-        this.#options.remove(ids, (error, count) => this.#report(error, count));
-    });
-  }
-
-  #expired(): readonly string[] {
-    const { ports, options, state } = this.#options;
+export function* expireIds({ ports, options, state, remove }: ExpiredIdsOptions): Task {
+  const { logger } = ports;
+  for (;;) {
+    yield* sleep(options.idExpirationIntervalMs, ports.expirationTimers);
     const oldestMs = ports.retentionTime.nowMs(options.idExpirationMs) - options.idExpirationMs;
-    const expired: string[] = [];
-    for (const [transactionalId, { status, updatedMs }] of state.transactions) {
-      const isIdle = status === "Empty" || status === "CompleteCommit" || status === "CompleteAbort";
-      if (!isIdle || updatedMs > oldestMs) continue;
-      SIMULATION: globalThis.chronikSometimes?.("a transactional id expires");
-      expired.push(transactionalId);
+    for (const ids of batches(idleIds(state.transactions, oldestMs))) {
+      remove(ids, (error, count) => {
+        if (error === errorCodes.NONE) logger.info("expired transactional ids were removed", { count });
+        else logger.warn("expired transactional ids could not be removed; retrying", { count, error });
+      });
     }
-    return expired;
   }
+}
 
-  #report(error: number, count: number): void {
-    const { logger } = this.#options.ports;
-    if (error === errorCodes.NONE) logger.info("expired transactional ids were removed", { count });
-    else logger.warn("expired transactional ids could not be removed; retrying", { count, error });
+/** Returns the ids that have no open transaction and were last updated at or before `oldestMs`. */
+function idleIds(transactions: ReadonlyMap<string, TransactionMetadata>, oldestMs: number): string[] {
+  const expired: string[] = [];
+  for (const [transactionalId, { status, updatedMs }] of transactions) {
+    const isIdle = status === "Empty" || status === "CompleteCommit" || status === "CompleteAbort";
+    if (!isIdle || updatedMs > oldestMs) continue;
+    SIMULATION: globalThis.chronikSometimes?.("a transactional id expires");
+    expired.push(transactionalId);
   }
+  return expired;
 }
 
 function batches(ids: readonly string[]): string[][] {

@@ -1,9 +1,10 @@
-import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
 import type { TransactionPorts } from "./ports.ts";
 import type { TransactionMetadata } from "./transaction-metadata.ts";
 
 export interface OpenTransactionsOptions {
-  readonly ports: Pick<TransactionPorts, "clock" | "timers" | "expirationTimers">;
+  readonly scope: Scope;
+  readonly ports: Pick<TransactionPorts, "clock" | "expirationTimers">;
   /** Interval between checks for timed-out transactions. */
   readonly intervalMs: number;
   readonly abort: (transactionalId: string) => void;
@@ -17,10 +18,11 @@ export class OpenTransactions {
   readonly #options: OpenTransactionsOptions;
   /** Monotonic deadlines by transactional id. */
   readonly #deadlines = new Map<string, number>();
-  #timer: TimerHandle | null = null;
+  readonly #checks: TaskSlot;
 
   constructor(options: OpenTransactionsOptions) {
     this.#options = options;
+    this.#checks = new TaskSlot(options.scope);
   }
 
   /** Called when an id's state changes. `metadata` is undefined if the id was removed. */
@@ -31,22 +33,16 @@ export class OpenTransactions {
       const { startedMs, timeoutMs } = metadata;
       const leftMs = Math.min(timeoutMs, Math.max(0, startedMs + timeoutMs - clock.nowMs()));
       this.#deadlines.set(transactionalId, clock.monotonicMs() + leftMs);
-      this.#schedule();
+      if (!this.#checks.isRunning) this.#checks.start(this.#checkWhileOpen());
     }
   }
 
-  close(): void {
-    this.#timer?.cancel();
-    this.#deadlines.clear();
-  }
-
-  #schedule(): void {
+  *#checkWhileOpen(): Task {
     const { ports, intervalMs } = this.#options;
-    this.#timer ??= (ports.expirationTimers ?? ports.timers).set(intervalMs, () => {
-      this.#timer = null;
+    while (this.#deadlines.size > 0) {
+      yield* sleep(intervalMs, ports.expirationTimers);
       this.#abortExpired();
-      if (this.#deadlines.size > 0) this.#schedule();
-    });
+    }
   }
 
   #abortExpired(): void {

@@ -1,11 +1,12 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { Scope } from "@chronik/wal/internal";
 import type { TransactionOptions } from "../../config/index.ts";
 import type { CoordinatorShard, ShardSetup } from "../../coordinator/index.ts";
 import { type ShardWriter, StampClock, storingError } from "../../coordinator/index.ts";
 import type { OutcomeQuery, OutcomeResponse } from "../delivery/ports.ts";
 import { AwaitedEnds } from "./awaited-ends.ts";
 import { EndingTransactions } from "./ending-transactions.ts";
-import { ExpiredIds } from "./expired-ids.ts";
+import { expireIds } from "./expired-ids.ts";
 import { OpenTransactions } from "./open-transactions.ts";
 import type { TransactionPorts } from "./ports.ts";
 import type { StoredTransaction } from "./stored-transaction.ts";
@@ -59,7 +60,6 @@ export class TransactionShard implements CoordinatorShard {
   readonly #stamps: StampClock;
   readonly #open: OpenTransactions;
   readonly #ending: EndingTransactions;
-  readonly #expired: ExpiredIds;
   readonly #awaited: AwaitedEnds;
   /**
    * Ids with an in-flight record, and the state in the last such record. Null for a tombstone, or while a producer id
@@ -73,13 +73,16 @@ export class TransactionShard implements CoordinatorShard {
   readonly #mayHaveLostRecords: boolean;
   /** Producer ids of which partitions may have seen later epochs than the stored ones. */
   readonly #staleProducerIds = new Set<number>();
-  #closed = false;
+  /** Runs the background work, and closes when the leadership ends. */
+  readonly #scope: Scope;
 
   constructor(
     { at, state, writer }: ShardSetup<StoredTransaction, TransactionState>,
     ports: TransactionPorts,
     options: TransactionOptions,
   ) {
+    const scope = new Scope(ports.timers);
+    this.#scope = scope;
     this.#ports = ports;
     this.#state = state;
     this.#writer = writer;
@@ -102,9 +105,14 @@ export class TransactionShard implements CoordinatorShard {
       this.#awaited.release(id);
     };
     const epochIsStale = (id: string) => this.#staleProducerIds.add(state.transactions.get(id)!.producerId);
-    this.#ending = new EndingTransactions({ at, ports, outcomes: state.outcomes, epochIsStale, complete });
-    this.#open = new OpenTransactions({ ports, intervalMs: options.abortIntervalMs, abort: (id) => this.#abort(id) });
-    this.#expired = new ExpiredIds({ ports, options, state, remove: (ids, done) => this.#remove(ids, done) });
+    this.#ending = new EndingTransactions({ scope, at, ports, outcomes: state.outcomes, epochIsStale, complete });
+    this.#open = new OpenTransactions({
+      scope,
+      ports,
+      intervalMs: options.abortIntervalMs,
+      abort: (id) => this.#abort(id),
+    });
+    scope.run(expireIds({ ports, options, state, remove: (ids, done) => this.#remove(ids, done) }));
     this.#awaited = new AwaitedEnds(ports.timers);
     state.onChange = (id) => this.#changed(id);
     for (const id of state.transactions.keys()) this.#changed(id);
@@ -115,10 +123,7 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   close(): void {
-    this.#closed = true;
-    this.#ending.close();
-    this.#open.close();
-    this.#expired.close();
+    this.#scope.close();
     this.#awaited.close();
   }
 
@@ -145,7 +150,7 @@ export class TransactionShard implements CoordinatorShard {
       const isEarly = error === errorCodes.CONCURRENT_TRANSACTIONS && current !== undefined && isEnding(current);
       if (!isEarly) return respond(error);
       this.#awaited.wait(id, () => {
-        if (this.#closed) respond(errorCodes.NOT_COORDINATOR);
+        if (this.#scope.isClosed) respond(errorCodes.NOT_COORDINATOR);
         else this.#decide(id, decide, respond);
       });
     });
@@ -208,7 +213,7 @@ export class TransactionShard implements CoordinatorShard {
     this.#busy.set(id, null);
     this.#ports.allocateProducerId((error, producerId) => {
       this.#busy.delete(id);
-      if (this.#closed) done(errorCodes.NOT_COORDINATOR, null);
+      if (this.#scope.isClosed) done(errorCodes.NOT_COORDINATOR, null);
       else if (error !== errorCodes.NONE) done(error, null);
       else this.#decide(id, decide, done, producerId);
     });

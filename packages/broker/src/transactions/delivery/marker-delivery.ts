@@ -1,6 +1,6 @@
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { nextTurn, Scope, sleep, TaskSlot } from "@chronik/wal/internal";
 import { type MetadataImage, NO_LEADER, topicNamed } from "../../metadata/index.ts";
 import type { TopicPartition, TransactionEnd } from "../../partitions/index.ts";
 import type { DeletedOutcomes } from "./deleted-outcomes.ts";
@@ -61,17 +61,18 @@ export class MarkerDelivery {
     done: (error: number) => void,
     written?: MarkerWritten,
   ): () => void {
+    const scope = new Scope(this.#options.peers.timers);
     const delivery = new Delivery({
       end,
       partitions,
       done,
       written,
-      timers: this.#options.peers.timers,
+      scope,
       send: (to, onResult) => this.#send(end, to, onResult),
       waitsLong: (at, error) => this.#warn(end, at, error),
     });
     delivery.start();
-    return () => delivery.stop();
+    return () => scope.close();
   }
 
   /** Sends the marker to each partition's leader. Calls the callback once per partition, asynchronously. */
@@ -146,7 +147,8 @@ interface DeliveryOptions {
   readonly partitions: readonly TopicPartition[];
   readonly done: (error: number) => void;
   readonly written: MarkerWritten | undefined;
-  readonly timers: PeerRequestPorts["timers"];
+  /** Closes when the delivery ends or is canceled. */
+  readonly scope: Scope;
   readonly send: (to: readonly TopicPartition[], onResult: ResultCallback) => void;
   readonly waitsLong: (at: TopicPartition, error: number) => void;
 }
@@ -159,23 +161,18 @@ class Delivery {
   #waiting: TopicPartition[] = [];
   #attempts = 0;
   #result: number = errorCodes.NONE;
-  #timer: TimerHandle | null = null;
-  #isOver = false;
+  readonly #nextAttempt: TaskSlot;
 
   constructor(options: DeliveryOptions) {
     this.#options = options;
     this.#open = options.partitions.length;
+    this.#nextAttempt = new TaskSlot(options.scope);
   }
 
   start(): void {
-    const { partitions, timers } = this.#options;
+    const { partitions, scope } = this.#options;
     if (this.#open > 0) return this.#send(partitions);
-    timers.defer(() => this.#end(errorCodes.NONE));
-  }
-
-  stop(): void {
-    this.#isOver = true;
-    this.#timer?.cancel();
+    scope.run(nextTurn(), () => this.#end(errorCodes.NONE));
   }
 
   #send(to: readonly TopicPartition[]): void {
@@ -183,7 +180,7 @@ class Delivery {
   }
 
   #onResult(at: TopicPartition, error: number, position: MarkerPosition | undefined): void {
-    if (this.#isOver) return;
+    if (this.#options.scope.isClosed) return;
     if (error === errorCodes.TRANSACTION_COORDINATOR_FENCED) return this.#end(error);
     // A partition with a later producer epoch never accepts this marker. The other partitions still need it.
     if (error === errorCodes.INVALID_PRODUCER_EPOCH) this.#result = error;
@@ -195,8 +192,7 @@ class Delivery {
   #retry(at: TopicPartition, error: number): void {
     if (this.#attempts >= ATTEMPTS_BEFORE_WARNING) this.#options.waitsLong(at, error);
     this.#waiting.push(at);
-    this.#timer ??= this.#options.timers.set(this.#delayMs(), () => {
-      this.#timer = null;
+    this.#nextAttempt.startIfIdle(sleep(this.#delayMs()), () => {
       this.#attempts++;
       this.#send(this.#waiting.splice(0));
     });
@@ -207,9 +203,10 @@ class Delivery {
   }
 
   #end(error: number): void {
-    if (this.#isOver) return;
-    this.stop();
-    this.#options.done(error);
+    const { scope, done } = this.#options;
+    if (scope.isClosed) return;
+    scope.close();
+    done(error);
   }
 }
 
