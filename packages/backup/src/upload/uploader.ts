@@ -1,6 +1,5 @@
 import { isCoordinatorTopic, type Partition } from "@chronik/broker/internal";
-import type { TimerHandle } from "@chronik/wal";
-import { nextTurn, type Scope, type Task } from "@chronik/wal/internal";
+import { nextTurn, Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
 import { chainKey, type Point } from "../bucket/point.ts";
 import { type Failure, type PeerRequest, type ResponseTo, withEpoch } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
@@ -20,6 +19,11 @@ type RequestOf<Kind> = Extract<RoundRequest, { kind: Kind }>;
 interface Attempt {
   readonly request: RequestOf<"prepare">;
   readonly scope: Scope;
+  /** Runs the next two. It is not `scope`, which only logs bugs: one that occurs as commits resume must stop the node. */
+  readonly limits: Scope;
+  /** Runs while commits are paused. */
+  readonly pause: TaskSlot;
+  readonly silence: TaskSlot;
   /** Undefined while it is loading. */
   point?: Point | null;
   cut?: {
@@ -56,8 +60,6 @@ export class Uploader {
   readonly #bases: Bases;
   readonly #sealer: Sealer;
   #attempt: Attempt | null = null;
-  #pauseTimer: TimerHandle | null = null;
-  #silenceTimer: TimerHandle | null = null;
 
   constructor(node: BackupNode, sealer: Sealer) {
     this.#node = node;
@@ -71,7 +73,7 @@ export class Uploader {
     const attempt = request.attempt === this.#attempt?.request.attempt ? this.#attempt : null;
     if (request.kind === "outcome") return this.#conclude(attempt, request.problem);
     if (attempt === null) return { error: "it has restarted or given up the round" };
-    this.#awaitController();
+    attempt.silence.start(this.#awaitController(attempt));
     if (attempt.error !== undefined) return { error: attempt.error };
     switch (request.kind) {
       case "prepare":
@@ -92,7 +94,14 @@ export class Uploader {
 
   #begin(request: RequestOf<"prepare">): void {
     this.#end();
-    const attempt: Attempt = { request, scope: this.#node.createScope() };
+    const limits = new Scope(this.#node.host.ports.timers);
+    const attempt: Attempt = {
+      request,
+      scope: this.#node.createScope(),
+      limits,
+      pause: new TaskSlot(limits),
+      silence: new TaskSlot(limits),
+    };
     this.#attempt = attempt;
     if (request.full) this.fullRound = request.round;
     attempt.scope.runCatching(this.#load(request), (point) => {
@@ -119,8 +128,7 @@ export class Uploader {
   #pause(attempt: Attempt, limitMs: number): object {
     if (attempt.cut !== undefined) return {};
     const { host } = this.#node;
-    host.pauseCommits(true);
-    this.#pauseTimer = host.ports.timers.set(limitMs, () => this.#unpause());
+    attempt.pause.start(this.#pauseCommits(limitMs));
     const { clock } = host.ports;
     const logs: CutLog[] = [];
     let omitted: string | undefined;
@@ -137,17 +145,20 @@ export class Uploader {
     return {};
   }
 
-  /** Returns whether commits were paused. */
-  #unpause(): boolean {
-    if (this.#pauseTimer === null) return false;
-    this.#pauseTimer.cancel();
-    this.#pauseTimer = null;
-    this.#node.host.pauseCommits(false);
-    return true;
+  /** Commits resume when the limit has passed or the task is canceled. */
+  *#pauseCommits(limitMs: number): Task {
+    const { host } = this.#node;
+    host.pauseCommits(true);
+    try {
+      yield* sleep(limitMs);
+    } finally {
+      host.pauseCommits(false);
+    }
   }
 
   #resume(attempt: Attempt): ResponseTo<RequestOf<"resume">> | Failure {
-    const wasPaused = this.#unpause();
+    const wasPaused = attempt.pause.isRunning;
+    attempt.pause.cancel();
     const { round, full } = attempt.request;
     // A log whose leader epoch has ended may have been truncated, so it cannot be compared with its chain.
     const logs = (attempt.cut?.logs ?? []).filter((log) => log.partition.leadingEpoch === log.leaderEpoch);
@@ -205,23 +216,19 @@ export class Uploader {
    * An attempt holds nothing before its cut and after its upload. It may then wait for any time, while other nodes
    * download the last point or upload over a slow link.
    */
-  #awaitController(): void {
-    const { host, settings } = this.#node;
-    this.#silenceTimer?.cancel();
-    this.#silenceTimer = host.ports.timers.set(SILENCE_MS + settings.requestTimeoutMs, () => {
-      const attempt = this.#attempt!;
-      if (attempt.cut === undefined) return;
-      if (attempt.upload?.hasWork !== false && typeof attempt.part !== "string") this.#end();
-    });
+  *#awaitController(attempt: Attempt): Task {
+    yield* sleep(SILENCE_MS + this.#node.settings.requestTimeoutMs);
+    if (attempt.cut === undefined) return;
+    if (attempt.upload?.hasWork !== false && typeof attempt.part !== "string") this.#end();
   }
 
   #end(): void {
     const attempt = this.#attempt;
+    if (attempt === null) return;
     this.#attempt = null;
-    this.#silenceTimer?.cancel();
-    this.#unpause();
-    attempt?.scope.close();
-    if (attempt !== null) release(attempt);
+    attempt.limits.close();
+    attempt.scope.close();
+    release(attempt);
   }
 }
 
