@@ -1,5 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { PartitionKey, TimerHandle } from "@chronik/wal";
+import type { PartitionKey } from "@chronik/wal";
+import { type Scope, sleep, TaskSlot } from "@chronik/wal/internal";
 import { createFinding, type Finding } from "../finding.ts";
 import {
   type MetadataImage,
@@ -11,7 +12,7 @@ import {
 } from "../metadata/index.ts";
 import type { Partition } from "../partitions/index.ts";
 import { throttledFlows } from "../partitions/index.ts";
-import type { Clock, Timers } from "../ports.ts";
+import type { Clock } from "../ports.ts";
 import { cancelCommand } from "./topic-rules.ts";
 
 const SAMPLE_INTERVAL_MS = 10_000;
@@ -27,7 +28,7 @@ export interface MoveWatchOptions {
   readonly blocksRemoval: (key: PartitionKey) => boolean;
   readonly self: NodeId;
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly timers: Pick<Timers, "set">;
+  readonly scope: Scope;
 }
 
 interface Progress {
@@ -46,32 +47,23 @@ interface Copy {
 
 /**
  * Detects moves that copy nothing, for the partitions that this node leads, and moves whose replica this node cannot
- * verify. Its timer runs only during moves.
+ * verify. It samples only during moves.
  */
 export class MoveWatch {
   readonly #options: MoveWatchOptions;
   #progress = new Map<string, Progress>();
   /** By partition id. */
   #blockedSinceMs = new Map<string, number>();
-  #timer: TimerHandle | null = null;
-  #isStopped = false;
+  readonly #nextSample: TaskSlot;
 
   constructor(options: MoveWatchOptions) {
     this.#options = options;
+    this.#nextSample = new TaskSlot(options.scope);
   }
 
   /** Called when the metadata has a new or changed move. */
   wake(): void {
-    if (this.#timer !== null || this.#isStopped) return;
-    this.#timer = this.#options.timers.set(SAMPLE_INTERVAL_MS, () => {
-      this.#timer = null;
-      this.check();
-    });
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    this.#nextSample.startIfIdle(sleep(SAMPLE_INTERVAL_MS), () => this.check());
   }
 
   /** Samples the progress, and returns the stalled moves that {@link checkMoves} does not explain. */

@@ -1,4 +1,5 @@
 import { CorruptionError } from "@chronik/wal";
+import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import { ALL_NODES, type PartitionImage } from "../metadata/image.ts";
 import { createTopic, FIRST_PARTITION, registerNode, TestCluster, TOPIC_ID } from "../metadata/testing/cluster.ts";
@@ -40,7 +41,7 @@ class Scene {
     awaitsDiskSpace: () => this.awaitsDiskSpace,
     transactionTimeoutMsMax: 900_000,
     clock: { monotonicMs: () => this.nowMs, nowMs: () => this.nowMs },
-    timers: { set: (_delayMs, run) => ({ cancel() {}, id: this.timers.push(run) }) },
+    scope: new Scope({ set: (_delayMs, run) => ({ cancel() {}, id: this.timers.push(run) }), defer() {} }),
   });
 
   constructor(...nodes: number[]) {

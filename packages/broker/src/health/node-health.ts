@@ -95,10 +95,6 @@ export class NodeHealth {
     if (mayHaveMove) this.#moves.wake();
   }
 
-  stop(): void {
-    this.#moves.stop();
-  }
-
   get toleratedFailures(): number {
     // Only a leader can fence a node, so without one the flags are stale.
     if (!this.#options.hasLeader()) return 0;

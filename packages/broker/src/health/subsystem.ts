@@ -1,4 +1,4 @@
-import { dropNotes } from "@chronik/wal/internal";
+import { dropNotes, Scope } from "@chronik/wal/internal";
 import type { BackupService, TierReader } from "../backup/index.ts";
 import {
   logEarlyAcks,
@@ -33,8 +33,10 @@ export function healthSubsystem({ ports, options, config }: NodeContext, inputs:
   const { scrubber, journalSpace } = inputs.maintenance;
   const { services, links } = inputs.partitions;
   const { replicas, quorum, image, hasLeader } = services;
+  const scope = new Scope(ports.timers);
   const health = new NodeHealth({
     ...ports,
+    scope,
     self: options.nodeId,
     dataDir: options.dataFolder,
     image,
@@ -75,6 +77,6 @@ export function healthSubsystem({ ports, options, config }: NodeContext, inputs:
         if (kind === "overruledSetting") ports.logger.info(`${message}; ${advice}`);
       }
     },
-    whileOpen: (lifetime) => lifetime.keep(health),
+    whileOpen: (lifetime) => lifetime.onEnd(() => scope.close()),
   };
 }

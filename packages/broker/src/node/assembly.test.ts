@@ -7,20 +7,9 @@ import { SimNode } from "../testing/sim-node.ts";
 import { assemblyOf } from "./broker-node.ts";
 
 const ORDER = [
-  ...[
-    "stopLease",
-    "backup",
-    "registration",
-    "diskReport",
-    "health",
-    "controller",
-    "featureUpgrade",
-    "quorum",
-    "clocks",
-  ],
+  ...["stopLease", "backup", "registration", "diskReport", "controller", "featureUpgrade", "quorum", "clocks"],
   ...["ticker", "leaderWatch", "groups", "transactions", "deadLetters", "store", "coordinator", "scheduler"],
-  ...["appender", "schemaLog", "cleaner", "scrubber", "diskSpaceWarning", "journalSpaceWarning", "retention"],
-  ...["backlogWatch", "producerExpiration", "replicas", "metadata", "changeLog", "loop"],
+  ...["appender", "schemaLog", "scrubber", "replicas", "metadata", "changeLog", "loop"],
 ];
 
 it("a node stops its components in a fixed order", () => {

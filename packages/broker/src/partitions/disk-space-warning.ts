@@ -1,4 +1,5 @@
-import type { DiskVolume, TimerHandle } from "@chronik/wal";
+import type { DiskVolume } from "@chronik/wal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import type { BrokerPorts } from "../ports.ts";
 
 const CHECK_INTERVAL_MS = 10_000;
@@ -33,17 +34,16 @@ export function volumeSizeOf(ports: Pick<BrokerPorts, "disk">, directory: string
 
 /** Warns when the free space falls below a threshold, and again each time it has halved. */
 export class DiskSpaceWarning {
-  readonly #ports: Pick<BrokerPorts, "disk" | "timers" | "logger">;
+  readonly #ports: Pick<BrokerPorts, "disk" | "logger">;
   readonly #directory: string;
   readonly #thresholdPercent: number;
   readonly #device: keyof typeof MESSAGES;
   /** The free space at the last warning. Null while there is enough. */
   #warnedPercent: number | null = null;
-  #timer: TimerHandle | null = null;
 
   /** @param thresholdPercent 0 disables the warning. */
   constructor(
-    ports: Pick<BrokerPorts, "disk" | "timers" | "logger">,
+    ports: Pick<BrokerPorts, "disk" | "logger">,
     directory: string,
     thresholdPercent: number,
     device: keyof typeof MESSAGES = "data",
@@ -58,15 +58,13 @@ export class DiskSpaceWarning {
     return this.#warnedPercent !== null;
   }
 
-  start(): void {
+  *watch(): Task {
     if (this.#thresholdPercent === 0) return;
-    const volume = volumeOf(this.#ports, this.#directory);
-    if (volume !== undefined && volume.totalBytes > 0) this.#check(volume);
-    this.#timer = this.#ports.timers.set(CHECK_INTERVAL_MS, () => this.start());
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
+    for (;;) {
+      const volume = volumeOf(this.#ports, this.#directory);
+      if (volume !== undefined && volume.totalBytes > 0) this.#check(volume);
+      yield* sleep(CHECK_INTERVAL_MS);
+    }
   }
 
   #check({ usableBytes: freeBytes, totalBytes }: DiskVolume): void {

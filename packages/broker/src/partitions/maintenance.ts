@@ -10,16 +10,12 @@ import { type RetentionLimits, RetentionSchedule } from "./replica/retention/ret
 import { SCRUB_INTERVAL_MS, Scrubber, type ScrubberInit } from "./scrubber/scrubber.ts";
 import type { ReplicaServices } from "./services.ts";
 
-export interface RetentionSubsystem extends Subsystem {
-  readonly schedule: RetentionSchedule;
-}
-
 /** Deletes expired records, within the limits that job queues set. */
 export function retentionSubsystem(
   services: ReplicaServices,
   limits: RetentionLimits,
   { wal, isUpgraded }: { readonly wal: Pick<Wal, "diskFull">; readonly isUpgraded: boolean },
-): RetentionSubsystem {
+): Subsystem {
   const { ports, options, image, replicas, arrivals } = services;
   const exchange = new AgeExchange(services);
   const isAssigned = ({ topicId, partition }: PartitionKey) =>
@@ -31,18 +27,17 @@ export function retentionSubsystem(
     arrivals,
     onChecked: () => arrivals.save(isAssigned),
     isDiskFull: () => wal.diskFull,
-    timers: ports.clientTime?.expirationTimers ?? ports.timers,
+    expirationTimers: ports.clientTime?.expirationTimers,
     logger: ports.logger,
     intervalMs: options.retentionCheckIntervalMs,
   });
   return {
-    schedule,
     peerHandlers: [exchange.peerHandler],
     onMetadata: ({ delta }) => exchange.imageChanged(delta),
     whileOpen: (lifetime) => lifetime.onEnd(() => exchange.peerHandler.stop()),
     whileRegistered(lifetime) {
       if (isUpgraded) adoptTimestamps(services);
-      lifetime.keep(schedule);
+      lifetime.run(schedule.run());
       exchange.start(lifetime);
       lifetime.onEnd(() => exchange.stop());
     },
@@ -86,7 +81,6 @@ export function maintenanceSubsystem(
     hasJournalDevice ? percent : 0,
     "journal",
   );
-  const jobs = [...(cleaner === null ? [] : [cleaner]), scrubber, dataSpace, journalSpace];
   return {
     cleaner,
     scrubber,
@@ -97,12 +91,13 @@ export function maintenanceSubsystem(
       scrubber.reconfigured();
       scrubber.removals.imageChanged(delta);
     },
-    // They must stop even if the node never registers, because the scrubber serves other nodes before it starts.
-    whileOpen(lifetime) {
-      for (const job of jobs) lifetime.onEnd(() => job.stop());
-    },
-    whileRegistered() {
-      for (const job of jobs) job.start();
+    // The scrubber serves other nodes before it starts, so it must stop even if the node never registers.
+    whileOpen: (lifetime) => lifetime.onEnd(() => scrubber.stop()),
+    whileRegistered(lifetime) {
+      cleaner?.runIn(lifetime);
+      scrubber.start();
+      lifetime.run(dataSpace.watch());
+      lifetime.run(journalSpace.watch());
     },
   };
 }
@@ -136,7 +131,7 @@ function makeScrubber(
 function makeCleaner(services: ReplicaServices, wal: Pick<Wal, "checkpoint">): LogCleaner | null {
   const { ports, config, replicas, retentionTime, arrivals } = services;
   if (config.logCleaner === null) return null;
-  const { clock, timers, random, logger, decompression, gzip, compactionThread } = ports;
+  const { clock, random, logger, decompression, gzip, compactionThread } = ports;
   const compression: Compression = {
     decompress: (codec, bytes, bytesMax) => decompression.decompress(codec, bytes, bytesMax),
     compress: (_gzip, bytes) => gzip(bytes),
@@ -147,7 +142,6 @@ function makeCleaner(services: ReplicaServices, wal: Pick<Wal, "checkpoint">): L
     clock,
     retentionTime,
     ages: { nowMs: () => clock.nowMs(), expiry: (partition, ageMs) => arrivals.expiry(partition, ageMs) },
-    timers,
     random,
     compression,
     logger,

@@ -19,7 +19,7 @@ import type { ReplicaStats } from "./replica/lifecycle/replica-manager-options.t
 import type { Partition } from "./replica/partition.ts";
 import { partitionConfig } from "./replica/partition-config.ts";
 import { EarlierProducers } from "./replica/producers/earlier-producers.ts";
-import { ProducerExpiration } from "./replica/producers/producer-expiration.ts";
+import { expireProducers } from "./replica/producers/producer-expiration.ts";
 import type { RemoteTier } from "./replica/read/remote-tier.ts";
 import { logPossibleLoss, unsyncedReplicas } from "./replica/recovery/early-acks.ts";
 import { TruncatedReplicas } from "./replica/recovery/truncated-replicas.ts";
@@ -51,7 +51,6 @@ export interface PartitionSubsystem extends Subsystem {
   readonly services: ReplicaServices;
   readonly links: ReplicationLinks;
   readonly truncated: TruncatedReplicas;
-  readonly producerExpiration: ProducerExpiration<Partition>;
   readonly diskFetches: DiskFetches;
   readonly logReport: LogReport;
   /** Must be called before the replicas start. */
@@ -77,21 +76,10 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
   const replicas = makeReplicas(node, inputs, { links, arrivals, earlierProducers }, () => upper);
   const services = { ...cluster, replicas, arrivals, stats, rejections: new RecentRejections(cluster.ports.clock) };
   const diskFetches = new DiskFetches(ports.timers);
-  const producerExpiration = new ProducerExpiration({
-    // A schedule topic repeats its last deliveries once a restored target is open, however old they are.
-    partitions: () => replicas.all().filter((partition) => partition.config.isRestoring !== true),
-    time: cluster.retentionTime,
-    clock: cluster.ports.clock,
-    arrivals,
-    timers: ports.timers,
-    idleMsMax: () => config.producerIdleMsMax,
-    intervalMs: options.producerExpiration.checkIntervalMs,
-  });
   return {
     services,
     links,
     truncated,
-    producerExpiration,
     diskFetches,
     logReport: {
       stoppedIncarnation: wal.shutdownMarker,
@@ -112,7 +100,17 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
     },
     whileRegistered(lifetime) {
       logPossibleLoss(ports.logger, image(), options.nodeId);
-      lifetime.keep(producerExpiration);
+      lifetime.run(
+        expireProducers({
+          // A schedule topic repeats its last deliveries once a restored target is open, however old they are.
+          partitions: () => replicas.all().filter((partition) => partition.config.isRestoring !== true),
+          time: cluster.retentionTime,
+          clock: cluster.ports.clock,
+          arrivals,
+          idleMsMax: () => config.producerIdleMsMax,
+          intervalMs: options.producerExpiration.checkIntervalMs,
+        }),
+      );
     },
   };
 }

@@ -1,5 +1,5 @@
 import { countOffsets } from "@chronik/kafka-protocol/internal";
-import type { TimerHandle } from "@chronik/wal";
+import { sleep, type Task, wait } from "@chronik/wal/internal";
 import { mapConcurrently } from "../map-concurrently.ts";
 import { type QueueGroup, queueGroups } from "../metadata/index.ts";
 import type { Partition, RetentionLimit, RetentionLimits } from "../partitions/index.ts";
@@ -11,7 +11,7 @@ import type { GroupPosition, QueueProgress } from "./queue-progress.ts";
 /** A backlog is reported once two checks in a row have found it. */
 const CHECK_INTERVAL_MS = 5000;
 
-export interface BacklogWatchOptions extends Pick<Services, "image" | "ports"> {
+export interface BacklogWatchOptions extends Pick<Services, "image"> {
   readonly partitions: () => Iterable<Partition>;
   readonly progress: QueueProgress;
   readonly delivery: Pick<ShareDelivery, "findPartition" | "settings">;
@@ -31,7 +31,6 @@ export class BacklogWatch implements RetentionLimits {
   /** The result of the last check, by topic and group, and the keys of the check before it. */
   #backlogs = new Map<string, QueueBacklog>();
   #earlier: ReadonlySet<string> = new Set();
-  #timer: TimerHandle | null = null;
 
   constructor(options: BacklogWatchOptions) {
     this.#options = options;
@@ -41,13 +40,11 @@ export class BacklogWatch implements RetentionLimits {
     return [...this.#backlogs].filter(([id]) => this.#earlier.has(id)).map(([, backlog]) => backlog);
   }
 
-  start(): void {
-    this.#timer = this.#options.ports.timers.set(CHECK_INTERVAL_MS, () => this.#check());
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
+  *watch(): Task {
+    for (;;) {
+      yield* sleep(CHECK_INTERVAL_MS);
+      yield* this.#check();
+    }
   }
 
   limitOf(partition: Partition, done: (limit: RetentionLimit) => void): void {
@@ -79,7 +76,7 @@ export class BacklogWatch implements RetentionLimits {
     return topic === undefined ? [] : queueGroups(image, topic);
   }
 
-  #check(): void {
+  *#check(): Task {
     const backlogs = new Map<string, QueueBacklog>();
     const led = [...this.#options.partitions()].filter(
       (partition) =>
@@ -98,11 +95,9 @@ export class BacklogWatch implements RetentionLimits {
         }
         done(null);
       });
-    mapConcurrently(led, checkOne, () => {
-      this.#earlier = new Set(this.#backlogs.keys());
-      this.#backlogs = backlogs;
-      if (this.#timer !== null) this.start();
-    });
+    yield* wait<unknown>((done) => mapConcurrently(led, checkOne, done));
+    this.#earlier = new Set(this.#backlogs.keys());
+    this.#backlogs = backlogs;
   }
 
   #findBacklogs(partition: Partition, done: (backlogs: QueueBacklog[]) => void): void {

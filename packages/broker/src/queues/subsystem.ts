@@ -33,6 +33,6 @@ export function queueSubsystem(
       add(removeJobsHandler(services, delivery));
     },
     findings: () => (services.hasLeader() ? backlogWatch.backlogs.map(describeBacklog) : []),
-    whileRegistered: (lifetime) => lifetime.keep(backlogWatch),
+    whileRegistered: (lifetime) => lifetime.run(backlogWatch.watch()),
   };
 }

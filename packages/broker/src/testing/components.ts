@@ -23,8 +23,6 @@ export function componentsOf(node: Subsystems) {
     quorum: node.voting.quorum,
     clocks: node.voting.clocks,
     truncated: node.partitions.truncated,
-    producerExpiration: node.partitions.producerExpiration,
-    retention: node.retention.schedule,
     backlogWatch: node.queues.backlogWatch,
     groups: node.groups.coordinator,
     transactions: node.transactions.coordinator,

@@ -1,5 +1,6 @@
 import { type BatchInput, encodeBatch, readBatches, stampCrc } from "@chronik/kafka-protocol";
 import { Wal } from "@chronik/wal";
+import { Scope } from "@chronik/wal/internal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import { beforeEach, describe, expect, it } from "vitest";
 import { FakeLogger } from "../../controller/duties/testing/fake-metadata.ts";
@@ -22,6 +23,7 @@ let wal: Wal;
 let logger: FakeLogger;
 let partitions: Partition[];
 let cleaner: LogCleaner;
+let scope: Scope;
 let checkpoints: number;
 
 beforeEach(() => {
@@ -53,14 +55,14 @@ beforeEach(() => {
     clock: { monotonicMs: () => scheduler.nowMs(), nowMs: () => scheduler.nowMs() },
     retentionTime: scheduler,
     ages: { nowMs: () => scheduler.nowMs(), expiry: () => () => true },
-    timers: { set: timers.set, defer },
     random: { below: () => 5, uuid: () => "" },
     compression: { compress: (_, bytes) => bytes, decompress: (_, bytes) => bytes },
     logger,
     keyBytesMax: 24_000,
     backoffMs: BACKOFF_MS,
   });
-  cleaner.start();
+  scope = new Scope({ set: timers.set, defer });
+  cleaner.runIn(scope);
 });
 
 /** Creates a replica whose log is fully committed. */
@@ -260,7 +262,7 @@ describe("LogCleaner", () => {
     fill(partitions[0]!, 40);
     const before = sizes();
     scheduler.advance(BACKOFF_MS);
-    cleaner.stop();
+    scope.close();
     scheduler.advance(1000);
     expect(sizes()).toEqual(before);
     expect(disk.list("/data/a-0").filter((name) => name.endsWith(".cleaned"))).toEqual([]);

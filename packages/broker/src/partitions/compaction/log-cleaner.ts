@@ -1,8 +1,7 @@
 import type { Compression } from "@chronik/kafka-protocol";
-import type { TimerHandle } from "@chronik/wal";
-import { isCorruptBatch } from "@chronik/wal/internal";
+import { isCorruptBatch, type Scope, sleep, type Task, TaskSlot, wait } from "@chronik/wal/internal";
 import type { ExpiryTime } from "../../controller/index.ts";
-import type { BatchJobRunner, Clock, Logger, Random, Timers } from "../../ports.ts";
+import type { BatchJobRunner, Clock, Logger, Random } from "../../ports.ts";
 import type { Partition } from "../replica/partition.ts";
 import { awaitsCheckpoint, compactableEndOffset, type Dirtiness, dirtinessOf, type RecordAges } from "./dirtiness.ts";
 import { KeyHash } from "./key-hash.ts";
@@ -31,7 +30,6 @@ export interface LogCleanerInit {
   /** Tells which tombstones have expired. */
   readonly retentionTime: ExpiryTime;
   readonly ages: RecordAges;
-  readonly timers: Timers;
   readonly random: Random;
   readonly compression: Compression;
   /** See `LogCompactionInit.thread`. */
@@ -43,6 +41,12 @@ export interface LogCleanerInit {
   readonly backoffMs: number;
 }
 
+/** How a slice has ended. With `waits`, what the compaction waited for has completed. */
+interface SliceEnd {
+  readonly progress: Progress;
+  readonly error: Error | null;
+}
+
 /**
  * Compacts the logs of this node's leader and follower replicas, one at a time, dirtiest first. Works in slices of a
  * few milliseconds to keep the event loop responsive.
@@ -52,11 +56,11 @@ export class LogCleaner {
   readonly #hash: KeyHash;
   /** Partitions that failed since the last backoff. They are retried after the next one. */
   readonly #failed = new Set<Partition>();
-  #compaction: LogCompaction | null = null;
-  #timer: TimerHandle | null = null;
+  /** Null until the cleaner runs. */
+  #work: TaskSlot | null = null;
+  #isCompacting = false;
   /** Time of the last checkpoint request. */
   #checkpointMs = Number.NEGATIVE_INFINITY;
-  #stopped = false;
 
   constructor(init: LogCleanerInit) {
     const word = () => init.random.below(2 ** 32);
@@ -64,15 +68,10 @@ export class LogCleaner {
     this.#hash = new KeyHash([word(), word(), word(), word()]);
   }
 
-  start(): void {
-    this.#later(this.#init.backoffMs, () => this.#scan());
-  }
-
-  /** Stops the cleaner and discards uncommitted output. */
-  stop(): void {
-    this.#stopped = true;
-    this.#timer?.cancel();
-    this.#compaction?.abort();
+  /** Compacts logs until the scope closes, which discards uncommitted output. */
+  runIn(scope: Scope): void {
+    this.#work = new TaskSlot(scope);
+    this.#work.start(this.#cleanAfter(this.#init.backoffMs));
   }
 
   /**
@@ -82,51 +81,53 @@ export class LogCleaner {
    * @param endOffset A segment boundary, at or below both the last stable offset and the end of the replaceable range.
    */
   compactNow(partition: Partition, endOffset: number, done: (error: Error | null) => void): boolean {
-    if (this.#compaction !== null || this.#stopped || endOffset > compactableEndOffset(partition)) return false;
-    this.#timer?.cancel();
-    this.#begin(partition, { endOffset }, done);
+    if (!this.#work?.isRunning || this.#isCompacting || endOffset > compactableEndOffset(partition)) return false;
+    this.#work.start(this.#compactAndContinue(partition, endOffset, done));
     return true;
   }
 
-  /** Finds the next log to compact. */
-  #scan(): void {
-    const partitions = [...this.#init.partitions()].filter(({ config }) => config.compaction !== null);
-    let best: { readonly partition: Partition; readonly dirtiness: Dirtiness } | null = null;
-    let next = 0;
-    let isCheckpointDue = false;
-    const some = () => {
-      for (const end = Math.min(next + CHECKS_PER_TURN, partitions.length); next < end; next++) {
-        const partition = partitions[next]!;
-        if (this.#failed.has(partition)) continue;
-        const dirtiness = this.#guarded(partition, dirtinessOf);
-        if (dirtiness === null) isCheckpointDue ||= this.#guarded(partition, awaitsCheckpoint) === true;
-        if (dirtiness !== null && dirtiness.ratio > (best?.dirtiness.ratio ?? -1)) best = { partition, dirtiness };
-      }
-      if (next < partitions.length) this.#later(PAUSE_MS, some);
-      // A backup may have pinned the log since it was checked.
-      else if (best !== null && best.dirtiness.endOffset > compactableEndOffset(best.partition)) this.start();
-      else if (best !== null) this.#begin(best.partition, best.dirtiness);
-      else {
-        this.#failed.clear();
-        if (isCheckpointDue) this.#awaitCheckpoint();
-        else this.start();
-      }
-    };
-    some();
+  *#compactAndContinue(partition: Partition, endOffset: number, done: (error: Error | null) => void): Task {
+    done(yield* this.#compact(partition, endOffset));
+    yield* this.#cleanAfter(PAUSE_MS);
   }
 
-  /** Requests a checkpoint because a log cannot be compacted without one. */
-  #awaitCheckpoint(): void {
+  *#cleanAfter(delayMs: number): Task {
+    yield* sleep(delayMs);
+    for (;;) {
+      const mayHaveMore = yield* this.#cleanNext();
+      yield* sleep(mayHaveMore ? PAUSE_MS : this.#init.backoffMs);
+    }
+  }
+
+  /** Compacts the dirtiest log, or requests the checkpoint that a log waits for. Returns false to back off. */
+  *#cleanNext(): Task<boolean> {
+    const partitions = [...this.#init.partitions()].filter(({ config }) => config.compaction !== null);
+    let best: { readonly partition: Partition; readonly dirtiness: Dirtiness } | null = null;
+    let isCheckpointDue = false;
+    for (const [at, partition] of partitions.entries()) {
+      if (at > 0 && at % CHECKS_PER_TURN === 0) yield* sleep(PAUSE_MS);
+      if (this.#failed.has(partition)) continue;
+      const dirtiness = this.#guarded(partition, dirtinessOf);
+      if (dirtiness === null) isCheckpointDue ||= this.#guarded(partition, awaitsCheckpoint) === true;
+      else if (dirtiness.ratio > (best?.dirtiness.ratio ?? -1)) best = { partition, dirtiness };
+    }
+    if (best === null) {
+      this.#failed.clear();
+      return isCheckpointDue && (yield* this.#checkpoint());
+    }
+    // A backup may have pinned the log since it was checked.
+    if (best.dirtiness.endOffset > compactableEndOffset(best.partition)) return false;
+    yield* this.#compact(best.partition, best.dirtiness.endOffset);
+    return true;
+  }
+
+  /** Requests a checkpoint because a log cannot be compacted without one. Returns whether one was written. */
+  *#checkpoint(): Task<boolean> {
     const nowMs = this.#init.clock.monotonicMs();
-    if (nowMs - this.#checkpointMs < CHECKPOINT_INTERVAL_MS) return this.start();
+    if (nowMs - this.#checkpointMs < CHECKPOINT_INTERVAL_MS) return false;
     this.#checkpointMs = nowMs;
     SIMULATION: globalThis.chronikSometimes?.("the log cleaner asks for a checkpoint");
-    this.#init.checkpoint((error) => {
-      // A pass that `compactNow` has started schedules the next scan itself.
-      if (this.#compaction !== null) return;
-      if (error === null) this.#later(PAUSE_MS, () => this.#scan());
-      else this.start();
-    });
+    return yield* wait<boolean>((done) => this.#init.checkpoint((error) => done(error === null)));
   }
 
   /** Runs `check`. If the log cannot be read, postpones the partition and returns null. */
@@ -148,11 +149,8 @@ export class LogCleaner {
     this.#init.logger.warn("log compaction failed and will be retried", fields);
   }
 
-  #begin(
-    partition: Partition,
-    { endOffset }: Pick<Dirtiness, "endOffset">,
-    done?: (error: Error | null) => void,
-  ): void {
+  /** Makes one pass over a log, and returns the error that has ended it, if any. */
+  *#compact(partition: Partition, endOffset: number): Task<Error | null> {
     const { clock, retentionTime, compression, thread, keyBytesMax } = this.#init;
     const { replica, config } = partition;
     const deleteRetentionMs = config.compaction?.deleteRetentionMs ?? 0;
@@ -174,53 +172,52 @@ export class LogCleaner {
         },
       },
     });
-    this.#compaction = compaction;
-    replica.compacted.isRunning = true;
     const { sizeBytes } = replica.log;
-    this.#slice(compaction, (error) => {
-      this.#compaction = null;
+    let error: Error | null;
+    this.#isCompacting = true;
+    replica.compacted.isRunning = true;
+    try {
+      error = yield* this.#runInSlices(compaction);
+    } finally {
+      // Discards the uncommitted output of a pass that has failed or was canceled.
+      compaction.abort();
+      this.#isCompacting = false;
       replica.compacted.isRunning = false;
-      const fields = { topic: partition.topic, partition: partition.key.partition };
-      if (error === null) {
-        SIMULATION: globalThis.chronikSometimes?.("a log is compacted");
-        const { sizeBytes: sizeBytesAfter } = replica.log;
-        this.#init.logger.debug("log compacted", { ...fields, endOffset, sizeBytes, sizeBytesAfter });
-        const { firstOffset } = compaction.unreadable;
-        if (firstOffset !== null) this.#init.logger.warn(UNREADABLE, { ...fields, firstOffset });
-      } else {
-        this.#postpone(partition, error);
-      }
-      this.#later(PAUSE_MS, () => this.#scan());
-      done?.(error);
-    });
+    }
+    if (error !== null) {
+      this.#postpone(partition, error);
+      return error;
+    }
+    SIMULATION: globalThis.chronikSometimes?.("a log is compacted");
+    const fields = { topic: partition.topic, partition: partition.key.partition };
+    const { sizeBytes: sizeBytesAfter } = replica.log;
+    this.#init.logger.debug("log compacted", { ...fields, endOffset, sizeBytes, sizeBytesAfter });
+    const { firstOffset } = compaction.unreadable;
+    if (firstOffset !== null) this.#init.logger.warn(UNREADABLE, { ...fields, firstOffset });
+    return null;
   }
 
-  /** Works for a few milliseconds, then schedules the next slice. */
-  #slice(compaction: LogCompaction, done: (error: Error | null) => void): void {
-    if (this.#stopped) return;
+  *#runInSlices(compaction: LogCompaction): Task<Error | null> {
+    for (;;) {
+      const { progress, error } = yield* wait<SliceEnd>((done) => this.#slice(compaction, done));
+      if (error !== null || progress === "finished") return error;
+      if (progress === "more") yield* sleep(PAUSE_MS);
+    }
+  }
+
+  /** Works for a few milliseconds, or until the compaction has to wait. */
+  #slice(compaction: LogCompaction, done: (end: SliceEnd) => void): void {
     const { clock } = this.#init;
     const endMs = clock.monotonicMs() + SLICE_MS_MAX;
-    const end = (error: Error | null) => {
-      if (error !== null) compaction.abort();
-      if (!this.#stopped) done(error);
-    };
-    const resume = (error: Error | null) => (error === null ? this.#slice(compaction, done) : end(error));
     let progress: Progress = "more";
     try {
       for (let steps = 0; progress === "more" && steps < SLICE_STEPS_MAX; steps++) {
-        progress = compaction.step(resume);
+        progress = compaction.step((error) => done({ progress: "waits", error }));
         if (clock.monotonicMs() >= endMs) break;
       }
     } catch (error) {
-      return end(error as Error);
+      return done({ progress, error: error as Error });
     }
-    if (progress === "more") this.#later(PAUSE_MS, () => this.#slice(compaction, done));
-    else if (progress === "finished") end(null);
-  }
-
-  #later(delayMs: number, work: () => void): void {
-    if (this.#stopped) return;
-    this.#timer?.cancel();
-    this.#timer = this.#init.timers.set(delayMs, work);
+    if (progress !== "waits") done({ progress, error: null });
   }
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { PartitionKey, TimerHandle } from "@chronik/wal";
-import type { LogVerdict, Task } from "@chronik/wal/internal";
+import type { PartitionKey } from "@chronik/wal";
+import { type LogVerdict, type Scope, sleep, type Task, TaskSlot, wait } from "@chronik/wal/internal";
 import type { ImageDelta, Metadata, PartitionImage, TopicImage } from "../../metadata/index.ts";
 import { awaitsVerification, partitionId, targetReplicas } from "../../metadata/index.ts";
 import { isUnproven } from "../replica/isr/isr-membership.ts";
@@ -14,6 +14,7 @@ const CONCURRENCY = 8;
 const WAIT_MS = 250;
 
 export interface RemovalVerifierOptions extends ScanRunnerOptions {
+  readonly scope: Scope;
   readonly self: NodeId;
   readonly metadata: Metadata;
   readonly replicas: Pick<ReplicaManager, "partition">;
@@ -24,7 +25,7 @@ export interface RemovalVerifierOptions extends ScanRunnerOptions {
 
 interface Verification {
   readonly partition: Partition;
-  readonly runner: ScanRunner;
+  readonly task: TaskSlot;
   /** Later records are verified when they arrive. */
   readonly endOffset: number;
   hasFoundCorruption: boolean;
@@ -44,23 +45,18 @@ export class RemovalVerifier {
   /** Both are keyed by partition id. A partition is in at most one of them. */
   readonly #waiting = new Map<string, PartitionKey>();
   readonly #running = new Map<string, Verification>();
-  #timer: TimerHandle | null = null;
+  readonly #recheck: TaskSlot;
   #isStarted = false;
 
   constructor(options: RemovalVerifierOptions) {
     this.#options = options;
+    this.#recheck = new TaskSlot(options.scope);
   }
 
   start(): void {
     this.#isStarted = true;
     for (const topic of this.#options.metadata.image.topics.values()) this.#updateTopic(topic);
     this.#startWaiting();
-  }
-
-  stop(): void {
-    this.#isStarted = false;
-    this.#timer?.cancel();
-    for (const id of this.#running.keys()) this.#forget(id);
   }
 
   imageChanged({ topicsCreated, topicsDeleted, partitionsChanged }: ImageDelta): void {
@@ -95,7 +91,7 @@ export class RemovalVerifier {
   }
 
   #forget(id: string): void {
-    this.#running.get(id)?.runner.stop();
+    this.#running.get(id)?.task.cancel();
     this.#running.delete(id);
     this.#waiting.delete(id);
   }
@@ -106,31 +102,34 @@ export class RemovalVerifier {
       if (active >= CONCURRENCY) break;
       const partition = this.#usable(key);
       if (partition === undefined) continue;
-      const { log, logEndOffset: endOffset } = partition.replica;
-      const runner = new ScanRunner(this.#options);
-      const verification = { partition, runner, endOffset, hasFoundCorruption: false, isRetrying: false };
+      const { logEndOffset: endOffset } = partition.replica;
+      const task = new TaskSlot(this.#options.scope);
+      const verification = { partition, task, endOffset, hasFoundCorruption: false, isRetrying: false };
       this.#waiting.delete(id);
       this.#running.set(id, verification);
       active++;
-      this.#verifyFrom(verification, log.logStartOffset);
+      // After a success, the reassignment is gone from the image.
+      task.start(this.#verify(verification), () => this.#startOver(key));
     }
-    if (this.#waiting.size === 0) return;
-    this.#timer ??= this.#options.timers.set(WAIT_MS, () => {
-      this.#timer = null;
-      this.#startWaiting();
-    });
+    if (this.#waiting.size > 0) this.#recheck.startIfIdle(sleep(WAIT_MS), () => this.#startWaiting());
   }
 
   /** Each segment is scanned separately, so that frequent compaction cannot make a pass start over forever. */
-  #verifyFrom(verification: Verification, offset: number): void {
-    const { partition, runner, endOffset, isRetrying } = verification;
-    runner.run(this.#scan(verification, offset), isRetrying ? SCAN_RETRY_MS : 0, (next) => {
-      if (this.#served(partition.key) !== partition) return this.#startOver(partition.key);
-      verification.isRetrying = typeof next !== "number";
-      if (typeof next !== "number") this.#verifyFrom(verification, offset);
-      else if (next < endOffset) this.#verifyFrom(verification, next);
-      else this.#complete(verification);
-    });
+  *#verify(verification: Verification): Task {
+    const { partition, endOffset } = verification;
+    const runner = new ScanRunner(this.#options);
+    let offset = partition.replica.log.logStartOffset;
+    do {
+      const next = yield* wait<number | null>((done) => {
+        const delayMs = verification.isRetrying ? SCAN_RETRY_MS : 0;
+        runner.run(this.#scan(verification, offset), delayMs, (end) => done(typeof end === "number" ? end : null));
+        return () => runner.stop();
+      });
+      if (this.#served(partition.key) !== partition) return;
+      verification.isRetrying = next === null;
+      offset = next ?? offset;
+    } while (verification.isRetrying || offset < endOffset);
+    yield* this.#complete(verification);
   }
 
   /** Returns the base offset of the next segment, or null if the scan must be repeated. */
@@ -145,17 +144,14 @@ export class RemovalVerifier {
     return next;
   }
 
-  #complete(verification: Verification): void {
-    const { partition, hasFoundCorruption } = verification;
+  *#complete({ partition, hasFoundCorruption }: Verification): Task {
     const { key } = partition;
     const image = this.#candidateImage(key);
     const isIntact = !hasFoundCorruption && this.#usable(key) === partition;
-    if (image === undefined || !awaitsVerification(image) || !isIntact) return this.#startOver(key);
+    if (image === undefined || !awaitsVerification(image) || !isIntact) return;
     const command = { kind: "completeReassignment", ...key, partitionEpoch: image.partitionEpoch } as const;
-    this.#options.metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, () => {
-      // After a success, the reassignment is gone from the image.
-      if (this.#running.get(partitionId(key)) === verification) this.#startOver(key);
-    });
+    const { metadata } = this.#options;
+    yield* wait<unknown>((done) => metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, done));
   }
 
   #startOver(key: PartitionKey): void {

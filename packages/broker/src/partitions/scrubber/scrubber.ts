@@ -6,6 +6,7 @@ import {
   pacingPoint,
   rethrowViolation,
   type ScanPosition,
+  Scope,
   type Task,
 } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
@@ -73,6 +74,7 @@ export class Scrubber {
   /** Serve the repairs and reassignments of other nodes, even while the rate is 0. */
   readonly peerHandlers: readonly PeerHandler[];
   readonly #init: ScrubberInit;
+  readonly #scope: Scope;
   readonly #stepBytes: number;
   readonly #runner: ScanRunner;
   readonly #repairRunner: ScanRunner;
@@ -93,6 +95,7 @@ export class Scrubber {
     const { ports, wal, bytesPerSecond } = init;
     const stepBytes = init.options.stepBytes ?? STEP_BYTES;
     this.#stepBytes = stepBytes;
+    this.#scope = new Scope(ports.timers);
     const onRead = (sizeBytes: number) => {
       this.totals.readBytes += sizeBytes;
     };
@@ -154,6 +157,7 @@ export class Scrubber {
     this.removals = new RemovalVerifier({
       ...init,
       ...urgent,
+      scope: this.#scope,
       scanSegment: (partition, offset) =>
         this.#scanLog(partition, { from: { offset, position: 0 }, toOffset: offset }, { reportsKnown: false }),
       awaitsRepair: (partition) => this.awaitsRepair(partition),
@@ -221,7 +225,7 @@ export class Scrubber {
     this.#runner.stop();
     this.#repairRunner.stop();
     this.#survivors.stop();
-    this.removals.stop();
+    this.#scope.close();
     this.#save();
     this.#suspects.stop();
     this.#repaired.stop();

@@ -1,3 +1,4 @@
+import { Scope } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { fixture } from "../testing/partition-fixture.ts";
 import { PartitionTicker } from "./partition-ticker.ts";
@@ -13,8 +14,9 @@ function ticking(lagMaxMs = 30_000) {
       return { cancel: () => void pending.delete(timer) };
     },
   };
-  const ports = { timers, clock: { monotonicMs: () => 0, nowMs: () => 0 } };
-  const ticker = new PartitionTicker({ ports, lagMaxMs, partitions: () => [rig.partition].values() } as never);
+  const scope = new Scope(timers);
+  const clock = { monotonicMs: () => 0, nowMs: () => 0 };
+  const ticker = new PartitionTicker({ scope, clock, lagMaxMs, partitions: () => [rig.partition].values() });
   const delays = () => [...pending].map(({ delayMs }) => delayMs);
   const tick = () => {
     const [timer] = pending;
@@ -23,7 +25,7 @@ function ticking(lagMaxMs = 30_000) {
     return delays();
   };
   ticker.start();
-  return { ...rig, ticker, delays, tick };
+  return { ...rig, scope, ticker, delays, tick };
 }
 
 it("ticks less often while no partition waits, but often enough for the allowed lag", () => {
@@ -41,9 +43,9 @@ it("replaces the long timer when it is woken, and stays fast while an append wai
 });
 
 it("is not restarted by a wakeup after it has stopped", () => {
-  const { ticker, tick, delays } = ticking();
+  const { scope, ticker, tick, delays } = ticking();
   tick();
-  ticker.stop();
+  scope.close();
   ticker.wake();
   expect(delays()).toEqual([]);
 });

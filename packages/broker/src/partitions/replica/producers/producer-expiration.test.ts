@@ -1,6 +1,7 @@
+import { Scope } from "@chronik/wal/internal";
 import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { expect, it } from "vitest";
-import { ProducerExpiration } from "./producer-expiration.ts";
+import { expireProducers } from "./producer-expiration.ts";
 
 it("partitions periodically expire idle producers with the current setting", () => {
   const scheduler = new SimScheduler(new SeededRandom(1));
@@ -14,24 +15,23 @@ it("partitions periodically expire idle producers with the current setting", () 
       },
     },
   }));
-  const { timers } = scheduler;
-  const expiration = new ProducerExpiration({
+  const scope = new Scope({ set: scheduler.timers.set, defer: scheduler.defer });
+  const expiration = expireProducers({
     partitions: () => partitions,
     time,
     clock: { monotonicMs: () => scheduler.nowMs() / 4, nowMs: () => 9 },
     arrivals: { endBefore: () => 3 },
-    timers: { set: (delayMs, callback) => timers.set(delayMs, callback) },
     idleMsMax: () => idleMsMax,
     intervalMs: 100,
   });
-  expiration.start();
+  scope.run(expiration);
   scheduler.advance(150);
   expect(checks).toEqual(partitions.map(() => [7, 9, 50, 3]));
   idleMsMax = 40;
   scheduler.advance(100);
   // The node has run for a whole period, so every loaded batch is old.
   expect(checks.slice(250)).toEqual(partitions.map(() => [7, 9, 40, Number.POSITIVE_INFINITY]));
-  expiration.stop();
+  scope.close();
   scheduler.advance(1000);
   expect(checks).toHaveLength(500);
 });

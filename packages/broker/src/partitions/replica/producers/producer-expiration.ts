@@ -1,6 +1,6 @@
-import type { TimerHandle } from "@chronik/wal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import type { ExpiryTime } from "../../../controller/index.ts";
-import type { Clock, Timers } from "../../../ports.ts";
+import type { Clock } from "../../../ports.ts";
 import type { ReplicaState } from "../log/replica-state.ts";
 
 /** Number of partitions checked per event loop turn. */
@@ -15,46 +15,31 @@ export interface ProducerExpirationInit<Partition> {
   readonly time: ExpiryTime;
   readonly clock: Clock;
   readonly arrivals: { endBefore(partition: Partition, ageMs: number): number };
-  readonly timers: Pick<Timers, "set">;
   /** The current `producer.id.expiration.ms`. */
   readonly idleMsMax: () => number;
   /** `producer.id.expiration.check.interval.ms` */
   readonly intervalMs: number;
 }
 
-/** Periodically expires idle producers in all local partitions, a few partitions per event loop turn. */
-export class ProducerExpiration<Partition extends CheckedPartition> {
-  readonly #init: ProducerExpirationInit<Partition>;
-  /** When the replicas had been loaded, by the monotonic clock. */
-  #loadedMs: number | null = null;
-  #timer: TimerHandle | null = null;
-
-  constructor(init: ProducerExpirationInit<Partition>) {
-    this.#init = init;
-  }
-
-  start(): void {
-    const { timers, clock, partitions, intervalMs } = this.#init;
-    this.#loadedMs ??= clock.monotonicMs();
-    this.#timer = timers.set(intervalMs, () => this.#check([...partitions()], 0));
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
-  }
-
-  #check(partitions: readonly Partition[], from: number): void {
-    const { time, clock, arrivals, timers } = this.#init;
-    const to = from + PARTITIONS_PER_TURN;
-    const idleMsMax = this.#init.idleMsMax();
-    const limits = { nowMs: time.nowMs(idleMsMax), stampMs: clock.nowMs(), idleMsMax };
-    const areLoadedOld = clock.monotonicMs() - this.#loadedMs! >= idleMsMax;
-    for (const partition of partitions.slice(from, to)) {
-      const oldEndOffset = areLoadedOld ? Number.POSITIVE_INFINITY : arrivals.endBefore(partition, idleMsMax);
-      partition.replica.forgetIdleProducers({ ...limits, oldEndOffset });
+/**
+ * Periodically expires idle producers in all local partitions, a few partitions per event loop turn. Must start once
+ * the replicas have been loaded.
+ */
+export function* expireProducers<Partition extends CheckedPartition>(init: ProducerExpirationInit<Partition>): Task {
+  const { time, clock, arrivals } = init;
+  const loadedMs = clock.monotonicMs();
+  for (;;) {
+    yield* sleep(init.intervalMs);
+    const partitions = [...init.partitions()];
+    for (let from = 0; from < partitions.length; from += PARTITIONS_PER_TURN) {
+      if (from > 0) yield* sleep(0);
+      const idleMsMax = init.idleMsMax();
+      const limits = { nowMs: time.nowMs(idleMsMax), stampMs: clock.nowMs(), idleMsMax };
+      const areLoadedOld = clock.monotonicMs() - loadedMs >= idleMsMax;
+      for (const partition of partitions.slice(from, from + PARTITIONS_PER_TURN)) {
+        const oldEndOffset = areLoadedOld ? Number.POSITIVE_INFINITY : arrivals.endBefore(partition, idleMsMax);
+        partition.replica.forgetIdleProducers({ ...limits, oldEndOffset });
+      }
     }
-    if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
-    else this.start();
   }
 }

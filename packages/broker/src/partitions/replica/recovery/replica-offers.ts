@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError, type PartitionLog } from "@chronik/wal";
-import { segmentFileName } from "@chronik/wal/internal";
+import { type Scope, segmentFileName, type Task, TaskSlot, wait } from "@chronik/wal/internal";
 import type { CommandResult, OfferedReplica, PartitionImage, TopicImage } from "../../../metadata/index.ts";
 import {
   awaitsOffers,
@@ -10,7 +10,7 @@ import {
   NO_COMPLETE_DIRECTORY,
   tieredEndOffset,
 } from "../../../metadata/index.ts";
-import type { Logger, Timers } from "../../../ports.ts";
+import type { Logger } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
 import { ComparisonWait } from "./comparison-wait.ts";
 import { RetainedRestore } from "./retained-restore.ts";
@@ -21,7 +21,7 @@ const OFFERED_AT_ONCE_MAX = 1000;
 
 export interface ReplicaOffersInit {
   readonly self: NodeId;
-  readonly timers: Timers;
+  readonly scope: Scope;
   readonly logger: Logger;
   readonly featureLevel: () => number;
   /** Calls `done` once the proposal is decided and the local partitions reflect it. */
@@ -44,23 +44,23 @@ export class ReplicaOffers {
   /** Those of them that still have to be proposed. */
   readonly #open = new Set<Partition>();
   /** Restores that are running, or that have finished for the current election. */
-  readonly #restores = new Map<Partition, RetainedRestore>();
+  readonly #restores = new Map<Partition, TaskSlot>();
   /** The logs that are being emptied because they do not continue the tiered records. */
   readonly #resets = new Set<Partition>();
   readonly #comparisons: ComparisonWait;
-  #offering = false;
-  #stopped = false;
+  readonly #proposals: TaskSlot;
 
   constructor(init: ReplicaOffersInit) {
     this.#init = init;
     this.#comparisons = new ComparisonWait(init);
+    this.#proposals = new TaskSlot(init.scope);
   }
 
   /** Called when the partition's metadata or election settings may have changed. */
   imageChanged(partition: Partition, configs: TopicImage["configs"]): void {
     this.#comparisons.imageChanged(partition);
     if (!this.#owesOffer(partition, configs)) return this.#withdraw(partition);
-    if (this.#restores.get(partition)?.isFinished === false) return;
+    if (this.#restores.get(partition)?.isRunning) return;
     if (!this.#restores.has(partition) && this.#needsRestore(partition)) return this.#restore(partition);
     this.#enqueue(partition);
   }
@@ -105,9 +105,10 @@ export class ReplicaOffers {
   }
 
   #restore(partition: Partition): void {
-    const { timers, logger } = this.#init;
-    const restore = new RetainedRestore({ replica: partition.replica, timers, logger }, () => this.#enqueue(partition));
+    const { scope, logger } = this.#init;
+    const restore = new TaskSlot(scope);
     this.#restores.set(partition, restore);
+    restore.start(new RetainedRestore({ replica: partition.replica, logger }).run(), () => this.#enqueue(partition));
   }
 
   #enqueue(partition: Partition): void {
@@ -125,7 +126,7 @@ export class ReplicaOffers {
     }
     this.#awaited.add(partition);
     this.#open.add(partition);
-    this.#init.timers.defer(() => this.#offer());
+    this.#offerSoon();
   }
 
   #withdraw(partition: Partition): void {
@@ -140,7 +141,7 @@ export class ReplicaOffers {
   unfenced(): void {
     if (this.#awaited.size === 0) return;
     for (const partition of this.#awaited) this.#open.add(partition);
-    this.#init.timers.defer(() => this.#offer());
+    this.#offerSoon();
   }
 
   /**
@@ -185,30 +186,22 @@ export class ReplicaOffers {
     this.#comparisons.remove(partition);
   }
 
-  stop(): void {
-    this.#stopped = true;
-    this.#awaited.clear();
-    this.#open.clear();
-    for (const restore of this.#restores.values()) restore.cancel();
-    this.#comparisons.stop();
+  /** Deferred, so that the offers of one turn share a proposal. */
+  #offerSoon(): void {
+    this.#init.scope.timers.defer(() => this.#proposals.startIfIdle(this.#offer()));
   }
 
-  #offer(): void {
-    if (this.#offering || this.#stopped || this.#open.size === 0) return;
-    const offered = [...this.#open].slice(0, OFFERED_AT_ONCE_MAX);
-    for (const partition of offered) this.#open.delete(partition);
-    this.#offering = true;
-    this.#init.propose(offered.map(offerOf), ({ error, message }) => {
-      this.#offering = false;
+  *#offer(): Task {
+    const { propose, logger } = this.#init;
+    while (this.#open.size > 0) {
+      const offered = [...this.#open].slice(0, OFFERED_AT_ONCE_MAX);
+      for (const partition of offered) this.#open.delete(partition);
+      const { error, message } = yield* wait<CommandResult>((done) => propose(offered.map(offerOf), done));
       // A stale epoch means that another process has registered as this node and now makes the offers.
       if (error !== errorCodes.NONE && error !== errorCodes.STALE_BROKER_EPOCH) {
-        this.#init.logger.warn("cannot report log end offsets for an unclean leader election", {
-          error,
-          reason: message,
-        });
+        logger.warn("cannot report log end offsets for an unclean leader election", { error, reason: message });
       }
-      this.#offer();
-    });
+    }
   }
 }
 

@@ -1,4 +1,5 @@
 import { WalError } from "@chronik/wal";
+import { Scope } from "@chronik/wal/internal";
 import { expect, it, vi } from "vitest";
 import { ManualTurns } from "../../../testing/turns.ts";
 import type { ReplicaState } from "../log/replica-state.ts";
@@ -17,7 +18,7 @@ it("waits for disk space instead of finishing with a shorter log", () => {
   };
   const replica = { log, appendAsFollower, followsRetainedCopy() {} } as unknown as ReplicaState;
   const done = vi.fn();
-  new RetainedRestore({ replica, timers, logger: { warn() {} } }, done);
+  new Scope(timers).run(new RetainedRestore({ replica, logger: { warn() {} } }).run(), done);
   timers.advance(5000);
   expect(done).not.toHaveBeenCalled();
   isFull = false;

@@ -1,4 +1,4 @@
-import type { TimerHandle } from "@chronik/wal";
+import { fork, sleep, type Task, wait } from "@chronik/wal/internal";
 import type { Logger, Timers } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
 import type { Arrivals } from "./arrivals.ts";
@@ -21,7 +21,8 @@ export interface RetentionScheduleOptions {
   /** Called at the end of each check. */
   readonly onChecked: () => void;
   readonly isDiskFull: () => boolean;
-  readonly timers: Timers;
+  /** Default: the timers of the scope. */
+  readonly expirationTimers: Timers | undefined;
   readonly logger: Logger;
   /** `log.retention.check.interval.ms` */
   readonly intervalMs: number;
@@ -33,7 +34,6 @@ export interface RetentionScheduleOptions {
  */
 export class RetentionSchedule {
   readonly #options: RetentionScheduleOptions;
-  #timer: TimerHandle | null = null;
   /** Deletions in the current check. */
   #deletionCount = 0;
   /** Warnings in the current check. */
@@ -45,36 +45,26 @@ export class RetentionSchedule {
     this.#options = options;
   }
 
-  start(): void {
-    const { timers, partitions, intervalMs } = this.#options;
-    this.#timer = timers.set(intervalMs, () => this.#check([...partitions()], 0));
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
-  }
-
-  #check(partitions: readonly Partition[], from: number): void {
-    const { timers } = this.#options;
-    const to = from + PARTITIONS_PER_TURN;
-    for (const partition of partitions.slice(from, to)) this.#checkPartition(partition);
-    if (to < partitions.length) this.#timer = timers.set(0, () => this.#check(partitions, to));
-    else {
+  *run(): Task {
+    const { partitions, arrivals, expirationTimers, intervalMs, onChecked } = this.#options;
+    for (;;) {
+      yield* sleep(intervalMs, expirationTimers);
+      for (const [at, partition] of [...partitions()].entries()) {
+        if (at > 0 && at % PARTITIONS_PER_TURN === 0) yield* sleep(0, expirationTimers);
+        arrivals.update(partition);
+        // A limit that is slow to read must not delay the other partitions.
+        if (partition.leadingEpoch !== undefined && !this.#waiting.has(partition)) yield* fork(this.#check(partition));
+      }
       this.#logSummary();
-      this.#options.onChecked();
-      this.start();
+      onChecked();
     }
   }
 
-  #checkPartition(partition: Partition): void {
-    this.#options.arrivals.update(partition);
-    if (partition.leadingEpoch === undefined || this.#waiting.has(partition)) return;
+  *#check(partition: Partition): Task {
     this.#waiting.add(partition);
-    this.#options.limits.limitOf(partition, (limit) => {
-      this.#waiting.delete(partition);
-      if (this.#timer !== null && partition.leadingEpoch !== undefined) this.#deleteExpired(partition, limit);
-    });
+    const limit = yield* wait<RetentionLimit>((done) => this.#options.limits.limitOf(partition, done));
+    this.#waiting.delete(partition);
+    if (partition.leadingEpoch !== undefined) this.#deleteExpired(partition, limit);
   }
 
   #deleteExpired(partition: Partition, limit: RetentionLimit): void {
