@@ -2,7 +2,6 @@ import { mkdirSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { readClusterId } from "../data-dir/meta-properties.ts";
 import { makeTemporaryDir } from "../data-dir/temporary-dir.ts";
-import type { Lifetime } from "../node/lifetime.ts";
 import { type Machine, realMachine } from "../node/machine.ts";
 import { nodeDirOf } from "./configs.ts";
 import { copyDataDir } from "./copy-data-dir.ts";
@@ -27,10 +26,10 @@ export class DiskStorage implements Storage {
   }
 
   /** Creates temporary storage that is deleted when the lifetime ends. */
-  static async temporary(lifetime: Lifetime, nodeIds: Iterable<number>): Promise<DiskStorage> {
+  static temporary(lifetime: AsyncDisposableStack, nodeIds: Iterable<number>): DiskStorage {
     // Test runners may set a temporary directory that does not exist yet.
     mkdirSync(tmpdir(), { recursive: true });
-    const { path } = await lifetime.start(makeTemporaryDir, (directory) => directory.remove());
+    const { path } = lifetime.adopt(makeTemporaryDir(), (directory) => directory.remove());
     return new DiskStorage(
       new Map(Array.from(nodeIds, (nodeId) => [nodeId, nodeDirOf(path, nodeId)])),
       temporaryMachine,
@@ -49,8 +48,8 @@ export class DiskStorage implements Storage {
     return { machine: this.#machine, dataDir: this.#directories.get(nodeId)! };
   }
 
-  async copy(lifetime: Lifetime): Promise<DiskStorage> {
-    const copy = await DiskStorage.temporary(lifetime, this.#directories.keys());
+  copy(lifetime: AsyncDisposableStack): DiskStorage {
+    const copy = DiskStorage.temporary(lifetime, this.#directories.keys());
     // Copy within one event loop turn. The nodes run in this process, so none can write meanwhile and the snapshot is
     // consistent.
     for (const [nodeId, directory] of this.#directories) copyDataDir(directory, copy.#directories.get(nodeId)!);

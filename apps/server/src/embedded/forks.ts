@@ -1,5 +1,5 @@
 import { ServerError } from "@chronik/common";
-import { Lifetime } from "../node/lifetime.ts";
+
 import type { Member } from "./member.ts";
 import type { Storage } from "./storage.ts";
 import { untilReplicated } from "./until-replicated.ts";
@@ -8,7 +8,7 @@ export interface ForksOptions<Kafka> {
   readonly members: readonly Member[];
   readonly storage: Storage;
   /** Starts the same nodes on other storage. They run until `lifetime` ends. */
-  readonly start: (storage: Storage, lifetime: Lifetime) => Promise<Kafka>;
+  readonly start: (storage: Storage, lifetime: AsyncDisposableStack) => Promise<Kafka>;
 }
 
 /** Creates forks of a running node or cluster. */
@@ -38,7 +38,7 @@ export class Forks<Kafka> {
   }
 
   /** The copy contains everything that was acknowledged before this call. */
-  async #copy(lifetime: Lifetime): Promise<Storage> {
+  async #copy(lifetime: AsyncDisposableStack): Promise<Storage> {
     const { members, storage } = this.#options;
     await untilReplicated(members);
     await Promise.all(members.map((member) => member.checkpoint()));
@@ -47,12 +47,14 @@ export class Forks<Kafka> {
 }
 
 /** Runs `start` with a new lifetime, and releases everything it started if it fails. */
-export async function withLifetime<Result>(start: (lifetime: Lifetime) => Promise<Result>): Promise<Result> {
-  const lifetime = new Lifetime();
+export async function withLifetime<Result>(
+  start: (lifetime: AsyncDisposableStack) => Promise<Result>,
+): Promise<Result> {
+  const lifetime = new AsyncDisposableStack();
   try {
     return await start(lifetime);
   } catch (error) {
-    await lifetime.stop().catch(() => {});
+    await lifetime.disposeAsync().catch(() => {});
     throw error;
   }
 }

@@ -1,6 +1,5 @@
 import { resolve } from "node:path";
 import { ServerError } from "@chronik/common";
-import type { Lifetime } from "../node/lifetime.ts";
 import { nodeDirOf } from "./configs.ts";
 import { DiskStorage } from "./disk-storage.ts";
 import { MemoryStorage } from "./memory/memory-storage.ts";
@@ -11,11 +10,11 @@ import type { StorageOptions } from "./types.ts";
  * @param nodeIds The nodes of a cluster, each with a subdirectory of `dataDir`. Omit for a single node, which uses
  * `dataDir` itself.
  */
-export async function openStorage(
+export function openStorage(
   options: StorageOptions,
-  lifetime: Lifetime,
+  lifetime: AsyncDisposableStack,
   nodeIds?: readonly number[],
-): Promise<Storage> {
+): Storage {
   const { memory = false } = options;
   const { dataDir } = options;
   if (memory && dataDir !== undefined) {

@@ -1,4 +1,4 @@
-import type { Lifetime } from "../node/lifetime.ts";
+import { disposeAll } from "../node/dispose-all.ts";
 import { clientSettingsOf } from "./client-settings.ts";
 import { Controls } from "./controls/controls.ts";
 import type { Testbed } from "./controls/testbed.ts";
@@ -8,7 +8,7 @@ import type { ClientSettings, KafkaNode, RunningCluster, RunningKafka, RunningNo
 /** The resources that belong to a set of embedded nodes. */
 export interface RunningParts<Kafka> {
   /** Owns everything that was started for the nodes. */
-  readonly lifetime: Lifetime;
+  readonly lifetime: AsyncDisposableStack;
   readonly forks: Forks<Kafka>;
   readonly testbed: Testbed;
   readonly controlUrl: string | null;
@@ -50,7 +50,7 @@ export class Running<Kafka> extends Controls implements RunningKafka {
 
   close(): Promise<void> {
     this.#parts.testbed.close();
-    this.#closing ??= this.#parts.lifetime.stop();
+    this.#closing ??= disposeAll(this.#parts.lifetime);
     return this.#closing;
   }
 

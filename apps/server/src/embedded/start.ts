@@ -1,7 +1,6 @@
 import { drawKafkaUuid } from "@chronik/broker/node";
 import { ServerError } from "@chronik/common";
 import { type HeldPort, holdPort } from "../adapters/held-port.ts";
-import type { Lifetime } from "../node/lifetime.ts";
 import type { Machine } from "../node/machine.ts";
 import { RAFT_LISTENER } from "../node/peer-network.ts";
 import { removeAbsentMembers } from "./absent-members.ts";
@@ -71,7 +70,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Runnin
 interface Environment {
   readonly storage: Storage;
   /** Owns everything that is started. */
-  readonly lifetime: Lifetime;
+  readonly lifetime: AsyncDisposableStack;
   readonly testbed: Testbed;
 }
 
@@ -83,7 +82,7 @@ async function launch<Kafka extends Controls>(
 ): Promise<Kafka> {
   const testbed = new Testbed(await resolveSecurity(options));
   return withLifetime(async (lifetime) => {
-    const kafka = await run({ storage: await openStorage(options, lifetime, nodeIds), lifetime, testbed });
+    const kafka = await run({ storage: openStorage(options, lifetime, nodeIds), lifetime, testbed });
     const { topics = [] } = options;
     await kafka.createMissingTopics(topics);
     return kafka;
@@ -111,10 +110,8 @@ async function runCluster(
   const privateNetwork = new ClusterNetwork();
   const held = new Map<number, HeldPort>();
   for (const nodeId of nodeIds) {
-    const raftPort = await lifetime.start(
-      () => holdPort({ host: HOST, port: 0 }, RAFT_LISTENER),
-      (port) => port.release(),
-    );
+    const raftPort = await holdPort({ host: HOST, port: 0 }, RAFT_LISTENER);
+    lifetime.defer(() => raftPort.release());
     held.set(nodeId, raftPort);
     privateNetwork.add(nodeId, raftPort.port);
   }
@@ -148,17 +145,15 @@ async function finishStartup<Kafka>(
   await storeScramUser(testbed);
   await untilAllKnow(members);
   const controlUrl = httpControls ? await serveControls(lifetime, testbed, members[0]!) : null;
-  const start = async (copy: Storage, forkLifetime: Lifetime) => {
+  const start = async (copy: Storage, forkLifetime: AsyncDisposableStack) => {
     const own = testbed.fork();
     const kafka = await runFork({ storage: copy, lifetime: forkLifetime, testbed: own });
     await removeAbsentMembers(own);
     return kafka;
   };
   // Started last, so that pending forks finish before the nodes stop.
-  const forks = await lifetime.start(
-    () => new Forks({ members, storage, start }),
-    (started) => started.end(),
-  );
+  const forks = new Forks({ members, storage, start });
+  lifetime.defer(() => forks.end());
   return { lifetime, forks, testbed, controlUrl };
 }
 
@@ -189,13 +184,11 @@ function createMember(
  * Starts the nodes concurrently, because they wait for each other. If one fails, stops the others, which might wait for
  * it forever, and throws its error.
  */
-async function startAll(lifetime: Lifetime, created: readonly CreatedMember[]): Promise<void> {
-  const starts = created.map(({ node }) =>
-    lifetime.start(
-      () => node.start(),
-      () => node.close(),
-    ),
-  );
+async function startAll(lifetime: AsyncDisposableStack, created: readonly CreatedMember[]): Promise<void> {
+  const starts = created.map(async ({ node }) => {
+    await node.start();
+    lifetime.defer(() => node.close());
+  });
   try {
     await Promise.all(starts);
   } catch (error) {

@@ -1,4 +1,3 @@
-import type { Lifetime } from "../node/lifetime.ts";
 import type { Machine } from "../node/machine.ts";
 
 /** The machine that a node runs on, and its data directory there. */
@@ -17,5 +16,5 @@ export interface Storage {
    * Takes a point-in-time copy, equivalent to a crash of all nodes. The nodes may be running. The copy is deleted when
    * `lifetime` ends.
    */
-  copy(lifetime: Lifetime): Storage | Promise<Storage>;
+  copy(lifetime: AsyncDisposableStack): Storage;
 }

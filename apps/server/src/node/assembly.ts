@@ -25,9 +25,9 @@ import { NodeRegistry } from "../schema-registry/node-registry.ts";
 import { metricsRoute } from "../telemetry/metrics-route.ts";
 import type { NodeTelemetry } from "../telemetry/node-telemetry.ts";
 import { ClientListeners } from "./client-listeners.ts";
+import { disposeAll } from "./dispose-all.ts";
 import { withAdminToken, withClusterSecret } from "./generated-secrets.ts";
 import { withInheritedAcls } from "./inherited-acls.ts";
-import { Lifetime } from "./lifetime.ts";
 import { type Machine, realMachine } from "./machine.ts";
 import { placeOf } from "./node-place.ts";
 import { Observers } from "./observers.ts";
@@ -90,8 +90,8 @@ export class Assembly {
   readonly #options: ChronikNodeOptions;
   readonly #abort = new AbortController();
   readonly #observers: Observers;
-  readonly #running = new Lifetime();
-  readonly #membership = new Lifetime();
+  readonly #running = new AsyncDisposableStack();
+  #membership = new AsyncDisposableStack();
 
   #directory: DataDir | undefined;
   #journal: JournalDir | null = null;
@@ -166,7 +166,8 @@ export class Assembly {
     this.logger.warn(message, { path, directoryId });
     this.#broker = undefined;
     // The node restarts whether or not this shutdown is clean.
-    await this.#membership.stop().catch((cause: Error) => this.logger.warn(cause.message));
+    await disposeAll(this.#membership).catch((cause: Error) => this.logger.warn(cause.message));
+    this.#membership = new AsyncDisposableStack();
     const directory = this.machine.renewDirectory(opened.directory, error);
     this.#directory = directory;
     this.progress.again();
@@ -179,19 +180,15 @@ export class Assembly {
     const { nodeId, clusterId, dataDir, journalDir } = this.#options.config;
     const hasPeers = namesPeers(this.#options.config);
     const onWait = (message: string) => logger.warn(message);
-    const directory = await this.#running.start(
-      () => this.machine.openDirectory({ path: dataDir, nodeId, clusterId, hasPeers, onLost, onWait }),
-      (opened) => opened.release(),
-    );
+    const directory = await this.machine.openDirectory({ path: dataDir, nodeId, clusterId, hasPeers, onLost, onWait });
+    this.#running.defer(() => directory.release());
     this.#directory = directory;
-    this.#journal = await this.#running.start(
-      () => this.machine.openJournal(dataDir, journalDir, { onLost, onWait }),
-      (opened) => opened?.release(),
-    );
+    this.#journal = await this.machine.openJournal(dataDir, journalDir, { onLost, onWait });
+    this.#running.defer(() => this.#journal?.release());
     const { testControls, heldPorts, isEmbedded } = this.#options;
     const disk = this.machine.diskOf(directory);
     const given = withAdminToken(withInheritedAcls(this.#options.config, disk), this.machine);
-    await this.#observers.start(this.#running, given, this.progress);
+    this.#observers.start(this.#running, given, this.progress);
     this.#admin = await startAdmin(this.#running, {
       config: given,
       clusterId: directory.clusterId,
@@ -209,17 +206,13 @@ export class Assembly {
     const isInProcess = this.machine.privateNetwork !== undefined;
     const addressed = await withControllerAddress(given, disk, { isInProcess });
     const config = isInProcess ? addressed : withClusterSecret(addressed, disk, { isEmbedded });
-    const raftPort = await this.#running.start(
-      () => heldPorts?.raft ?? holdPort(config.raftListener, RAFT_LISTENER),
-      (port) => port.release(),
-    );
+    const raftPort = heldPorts?.raft ?? (await holdPort(config.raftListener, RAFT_LISTENER));
+    this.#running.defer(() => raftPort.release());
     const accept: BrokerNode["accept"] = (connection) => this.#broker!.accept(connection);
     const connectionRate = (address: string) => this.#broker?.connectionRate(address);
     const limits = { openMax: this.files.connections, connectionRate };
-    const listeners = await this.#running.start(
-      () => ClientListeners.plan({ config, logger, accept, ...limits, firstPort: heldPorts?.client }),
-      (planned) => planned.close(),
-    );
+    const listeners = await ClientListeners.plan({ config, logger, accept, ...limits, firstPort: heldPorts?.client });
+    this.#running.defer(() => listeners.close());
     this.#listeners = listeners;
     this.#registry = await this.#planRegistry(listeners, directory);
     return { directory, listeners, config, raftPort };
@@ -242,19 +235,16 @@ export class Assembly {
     const closing = new AbortController();
     const gate = memory.hasSerialBatchJobs ? oneAtATime(closing.signal) : immediately;
     const threads = {
-      recordsReader: await membership.start(() => recordsThreads({ logger, buffers, memory, gate }), close),
+      recordsReader: membership.adopt(recordsThreads({ logger, buffers, memory, gate }), close),
       ...(memory.hasReadingThread && {
-        verifyingReader: await membership.start(() => readingThread({ logger }), close),
+        verifyingReader: membership.adopt(readingThread({ logger }), close),
       }),
-      recompressor: await membership.start(() => recompressionThread({ logger, gate }), close),
-      compactionThread: await membership.start(() => compactionThread({ logger, gate }), close),
+      recompressor: membership.adopt(recompressionThread({ logger, gate }), close),
+      compactionThread: membership.adopt(compactionThread({ logger, gate }), close),
     };
     // Parts close in reverse order, so this precedes the threads.
-    await membership.start(() => ({ close: () => closing.abort() }), close);
-    const store = await membership.start(
-      () => new Stores(backup?.location ?? null, logger, memory.freeUploadBytes),
-      close,
-    );
+    membership.defer(() => closing.abort());
+    const store = membership.adopt(new Stores(backup?.location ?? null, logger, memory.freeUploadBytes), close);
     const place = this.machine.isTemporary ? undefined : placeOf(this.#options.config, directory);
     const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
@@ -295,11 +285,9 @@ export class Assembly {
   }
 
   /** Recovers the broker's storage. From then on, the broker is shut down with the node. */
-  async recover(broker: BrokerNode, directory: DataDir): Promise<void> {
-    await this.#membership.start(
-      () => withDirectoryErrors(directory.path, () => broker.recover()),
-      () => shutDown(broker, this.#listeners, shutdownMsMaxOf(this.#options.config)),
-    );
+  recover(broker: BrokerNode, directory: DataDir): void {
+    withDirectoryErrors(directory.path, () => broker.recover());
+    this.#membership.defer(() => shutDown(broker, this.#listeners, shutdownMsMaxOf(this.#options.config)));
     withDirectoryErrors(directory.path, () => this.#journal?.recovered());
     this.#broker = broker;
   }
@@ -328,9 +316,9 @@ export class Assembly {
     this.#listeners?.stopAccepting();
     if (this.#registry !== undefined) await this.#registry.drain();
     try {
-      await this.#membership.stop();
+      await disposeAll(this.#membership);
     } finally {
-      await this.#running.stop();
+      await disposeAll(this.#running);
     }
   }
 
@@ -351,10 +339,8 @@ export class Assembly {
       connectionsMax: this.files.adminConnections,
       port: heldPorts?.registry,
     };
-    const registry = await this.#running.start(
-      () => NodeRegistry.plan(options),
-      (planned) => planned.close(),
-    );
+    const registry = await NodeRegistry.plan(options);
+    this.#running.defer(() => registry.close());
     settings.addFollowers(registry.guards);
     return registry;
   }

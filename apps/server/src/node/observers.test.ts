@@ -5,11 +5,10 @@ import { produce } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { silentLogger } from "../embedded/silent-logger.ts";
 import { ManualTimers } from "../telemetry/testing/manual-timers.ts";
-import { Lifetime } from "./lifetime.ts";
 import { Observers } from "./observers.ts";
 import { STARTUP_STEPS, StartupProgress } from "./startup-progress.ts";
 
-async function rig(adminListener: { host: string; port: number } | null = { host: "", port: 1 }) {
+function rig(adminListener: { host: string; port: number } | null = { host: "", port: 1 }) {
   const time = new ManualTimers();
   const stats = { recordsIn: 0, bytesIn: 0, bytesOut: 0 };
   const status = { nodes: [{ nodeId: 1 }, { nodeId: 2 }, { nodeId: 3 }] } as unknown as NodeStatus;
@@ -25,19 +24,19 @@ async function rig(adminListener: { host: string; port: number } | null = { host
     );
   const broker = { stats, status: () => status, metrics: { requests, requestPeerTraffic } } as unknown as BrokerNode;
   const progress = new StartupProgress(silentLogger, () => false);
-  const lifetime = new Lifetime();
+  const lifetime = new AsyncDisposableStack();
   const config = { nodeId: 2, adminListener };
   const observers = new Observers(() => ({ broker, network: undefined, listeners: undefined }), {
     clock: time,
     timers: time,
   });
-  await observers.start(lifetime, config, progress);
+  observers.start(lifetime, config, progress);
   const { timeline } = observers;
   return { time, stats, produced, progress, lifetime, timeline };
 }
 
-test("records the node's start, stalls and counters, and lists the nodes whose process events are unknown", async () => {
-  const { time, stats, progress, timeline } = await rig();
+test("records the node's start, stalls and counters, and lists the nodes whose process events are unknown", () => {
+  const { time, stats, progress, timeline } = rig();
   for (const step of STARTUP_STEPS) progress.completed(step);
   for (let turn = 0; turn < 41; turn++) {
     stats.recordsIn += 25;
@@ -57,8 +56,8 @@ test("records the node's start, stalls and counters, and lists the nodes whose p
   expect(series[0]).toMatchObject({ name: "Records in", points: [1_010_000, 1_015_000].map((atMs) => [atMs, 100]) });
 });
 
-test("records request latencies and current rates", async () => {
-  const { time, stats, produced, timeline } = await rig();
+test("records request latencies and current rates", () => {
+  const { time, stats, produced, timeline } = rig();
   for (let turn = 0; turn < 40; turn++) {
     // No requests for five seconds.
     if (turn < 20) produced.add(turn === 7 ? 80 : 2, 0);
@@ -75,8 +74,8 @@ test("records request latencies and current rates", async () => {
   expect(timeline!.clusterThroughput).toMatchObject({ rates: { recordsInPerS: 300 }, missingNodes: [3] });
 });
 
-test("limits the response size and reports where to continue", async () => {
-  const { time, timeline } = await rig();
+test("limits the response size and reports where to continue", () => {
+  const { time, timeline } = rig();
   for (const kind of ["isr", "leader", "election", "disk"] as const) {
     for (let count = 0; count < 2000; count++) {
       time.ms += 10_000;
@@ -93,10 +92,10 @@ test("limits the response size and reports where to continue", async () => {
 });
 
 test("records nothing without an admin listener, and sets no timer after stopping", async () => {
-  const observed = await rig();
+  const observed = rig();
   expect(observed.time.isSet).toBe(true);
-  await observed.lifetime.stop();
+  await observed.lifetime.disposeAsync();
   expect(observed.time.isSet).toBe(false);
-  const silent = await rig(null);
+  const silent = rig(null);
   expect([silent.timeline, silent.time.isSet]).toEqual([undefined, false]);
 });

@@ -3,7 +3,6 @@ import { NodeTimeline } from "@chronik/console/server";
 import type { NodeConfig } from "../config/node-config.ts";
 import { LoopWatch } from "../telemetry/loop-watch.ts";
 import { type NodeParts, NodeTelemetry } from "../telemetry/node-telemetry.ts";
-import type { Lifetime } from "./lifetime.ts";
 import type { StartupProgress } from "./startup-progress.ts";
 
 /** The node's observability: metrics, traces and, if there is an admin listener, the timeline. */
@@ -19,17 +18,22 @@ export class Observers {
     this.telemetry = new NodeTelemetry(parts, this.#loop);
   }
 
-  async start(
-    lifetime: Lifetime,
+  start(
+    lifetime: AsyncDisposableStack,
     config: Pick<NodeConfig, "nodeId" | "adminListener">,
     progress: StartupProgress,
-  ): Promise<void> {
+  ): void {
     if (config.adminListener === null) return;
     const broker = () => this.telemetry.parts().broker;
-    this.#timeline = await lifetime.start(
-      () => new NodeTimeline({ nodeId: config.nodeId, clock: this.#clock, loop: this.#loop, progress, broker }),
-      (timeline) => timeline.stop(),
-    );
+    const timeline = new NodeTimeline({
+      nodeId: config.nodeId,
+      clock: this.#clock,
+      loop: this.#loop,
+      progress,
+      broker,
+    });
+    lifetime.defer(() => timeline.stop());
+    this.#timeline = timeline;
   }
 
   stop(): void {

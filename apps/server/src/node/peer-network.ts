@@ -7,7 +7,6 @@ import type { Buffers } from "@chronik/wal";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { authenticatesPeers, needsPeerAuthentication } from "../config/client-protection.ts";
 import type { NodeConfig } from "../config/node-config.ts";
-import type { Lifetime } from "./lifetime.ts";
 import type { PrivateNetwork } from "./machine.ts";
 
 /** Allowance for the header of a peer message that carries a batch. */
@@ -38,22 +37,17 @@ export interface PeerNetworkOptions {
  * @throws ServerError if the security settings are invalid.
  */
 export async function startPeerNetwork(
-  lifetime: Lifetime,
+  lifetime: AsyncDisposableStack,
   options: PeerNetworkOptions & { readonly guards: readonly ListenerGuard[]; readonly isAlone: () => boolean },
 ): Promise<TcpPeerNetwork> {
   const { config, guards, clusterId, logger, isAlone, privateNetwork } = options;
   const isSecure = authenticatesPeers(config) || needsPeerAuthentication(config, config.raftListener.host);
-  const { sockets } = await lifetime.start(
-    () =>
-      privateNetwork === undefined
-        ? openPeerSecurity({ config, guards, clusterId, logger, isAlone })
-        : { sockets: privateNetwork.sockets(isSecure) },
-    (security: PeerSecurity) => security.close?.(),
-  );
-  return lifetime.start(
-    () => createPeerNetwork(options, sockets),
-    (network) => network.close(),
-  );
+  const security: PeerSecurity =
+    privateNetwork === undefined
+      ? await openPeerSecurity({ config, guards, clusterId, logger, isAlone })
+      : { sockets: privateNetwork.sockets(isSecure) };
+  lifetime.defer(() => security.close?.());
+  return lifetime.adopt(createPeerNetwork(options, security.sockets), (network) => network.close());
 }
 
 export function createPeerNetwork(

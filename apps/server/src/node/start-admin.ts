@@ -5,7 +5,6 @@ import type { HttpServer } from "../admin/http-server.ts";
 import { type AdminFeatures, adminRoutes } from "../admin/routes.ts";
 import { ADMIN_LISTENER } from "../config/access.ts";
 import { type ConsoleNodeOptions, createConsoleNode } from "./console-node.ts";
-import type { Lifetime } from "./lifetime.ts";
 
 export type AdminOptions = Omit<ConsoleNodeOptions, "throughput"> &
   Omit<AdminFeatures, "console" | "token"> & {
@@ -19,26 +18,25 @@ export type AdminOptions = Omit<ConsoleNodeOptions, "throughput"> &
  *
  * @throws ServerError if it cannot be opened.
  */
-export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Promise<HttpServer | undefined> {
+export async function startAdmin(
+  lifetime: AsyncDisposableStack,
+  options: AdminOptions,
+): Promise<HttpServer | undefined> {
   const { config, logger, timeline, connectionsMax } = options;
   const { adminListener, access } = config;
   if (adminListener === null || timeline === undefined) return undefined;
   // The build puts the page next to the bundle.
   const files = new URL("./console/", import.meta.url);
-  const { handlers } = await lifetime.start(
-    () => new Console({ node: createConsoleNode({ ...options, throughput: timeline }), files, timeline }),
-    (console) => console.close(),
-  );
+  const console = new Console({ node: createConsoleNode({ ...options, throughput: timeline }), files, timeline });
+  lifetime.defer(() => console.close());
   const security = access.adminSecurity;
-  const tls = await lifetime.start(
-    () =>
-      security === null
-        ? undefined
-        : ListenerTls.open({ listener: ADMIN_LISTENER, security, logger, ignoresClientAuth: true }),
-    (opened) => opened?.close(),
-  );
+  const tls =
+    security === null
+      ? undefined
+      : await ListenerTls.open({ listener: ADMIN_LISTENER, security, logger, ignoresClientAuth: true });
+  lifetime.defer(() => tls?.close());
   const { adminToken: token, generatedToken } = access;
-  const routes = adminRoutes({ ...options, console: handlers, token: token ?? generatedToken ?? null });
+  const routes = adminRoutes({ ...options, console: console.handlers, token: token ?? generatedToken ?? null });
   const serverOptions = {
     routes,
     token,
@@ -47,8 +45,5 @@ export async function startAdmin(lifetime: Lifetime, options: AdminOptions): Pro
     connectionsMax,
     logger,
   };
-  return lifetime.start(
-    () => openAdminServer(adminListener, serverOptions),
-    (admin) => admin.close(),
-  );
+  return lifetime.adopt(await openAdminServer(adminListener, serverOptions), (admin) => admin.close());
 }

@@ -43,7 +43,7 @@ async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts |
 
   // 2. Recover the journals and open the partition logs.
   const startMs = clock.monotonicMs();
-  await node.recover(broker, directory);
+  node.recover(broker, directory);
   const tookMs = Math.round(clock.monotonicMs() - startMs);
   progress.completed("journals recovered, partition logs opened", { tookMs });
 

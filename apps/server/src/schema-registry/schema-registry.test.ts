@@ -13,7 +13,6 @@ import { Testbed } from "../embedded/controls/testbed.ts";
 import { type ConfigValues, Member } from "../embedded/member.ts";
 import { openStorage } from "../embedded/open-storage.ts";
 import { startCluster, startNode } from "../embedded/start.ts";
-import { Lifetime } from "../node/lifetime.ts";
 
 const VERSIONS = "/subjects/orders-value/versions";
 const STRING = JSON.stringify({ schema: '"string"' });
@@ -49,9 +48,9 @@ async function registryFindings({ bootstrapServers }: { readonly bootstrapServer
 
 /** Starts a node whose internal handles and log the test can reach. */
 async function startMember(configs: ConfigValues, protocol: string) {
-  const lifetime = new Lifetime();
+  const lifetime = new AsyncDisposableStack();
   const testbed = new Testbed();
-  const { machine, dataDir } = (await openStorage({ memory: true }, lifetime)).locationOf(1);
+  const { machine, dataDir } = openStorage({ memory: true }, lifetime).locationOf(1);
   const lines: string[] = [];
   const log = (message: string, fields?: object) => void lines.push(`${message} ${JSON.stringify(fields)}`);
   const own = nodeConfigs({ nodeId: 1, port: 0, raftPort: 0, dataDir, protocol });
@@ -61,7 +60,7 @@ async function startMember(configs: ConfigValues, protocol: string) {
     machine,
     testbed,
   });
-  onTestFinished(() => member.stop().finally(() => lifetime.stop()));
+  onTestFinished(() => member.stop().finally(() => lifetime.disposeAsync()));
   return { url: (await member.start()).schemaRegistryUrl!, nodes: testbed.nodes, lines };
 }
 

@@ -17,7 +17,7 @@ const TEMPORAL_NOW = {
   plainDateTimeISO: "toPlainDateTime",
   plainTimeISO: "toPlainTime",
   zonedDateTimeISO: null,
-} as const;
+};
 
 /** How long the host has been up when a run starts, in seconds. */
 const HOST_UPTIME_START = 3600;
@@ -66,7 +66,8 @@ function installIntl(global: Global): void {
 }
 
 function installTemporal(global: Global): void {
-  const { Now, Instant } = global.Temporal;
+  const { Now, Instant } = Reflect.get(global, "Temporal") ?? {};
+  if (Now === undefined) return;
   for (const [name, convert] of Object.entries(TEMPORAL_NOW)) {
     intercept(Now, name, ({ process, args: [timeZone = Now.timeZoneId()] }) => {
       const now = Instant.fromEpochMilliseconds(wallMs(process)).toZonedDateTimeISO(timeZone);

@@ -1,4 +1,3 @@
-import type { Lifetime } from "../../node/lifetime.ts";
 import type { Storage, StorageLocation } from "../storage.ts";
 import { type MemoryMachine, memoryMachine } from "./memory-machine.ts";
 
@@ -9,18 +8,14 @@ export class MemoryStorage implements Storage {
     this.#machines = machines;
   }
 
-  static empty(lifetime: Lifetime, nodeIds: readonly number[]): Promise<MemoryStorage> {
+  static empty(lifetime: AsyncDisposableStack, nodeIds: readonly number[]): MemoryStorage {
     return MemoryStorage.#open(lifetime, new Map(nodeIds.map((nodeId) => [nodeId, memoryMachine()])));
   }
 
   /** Frees the memory when the lifetime ends, even if this object is still referenced. */
-  static #open(lifetime: Lifetime, machines: ReadonlyMap<number, MemoryMachine>): Promise<MemoryStorage> {
-    return lifetime.start(
-      () => new MemoryStorage(machines),
-      () => {
-        for (const machine of machines.values()) machine.clear();
-      },
-    );
+  static #open(lifetime: AsyncDisposableStack, machines: ReadonlyMap<number, MemoryMachine>): MemoryStorage {
+    for (const machine of machines.values()) lifetime.defer(() => machine.clear());
+    return new MemoryStorage(machines);
   }
 
   get clusterId(): string | null {
@@ -32,7 +27,7 @@ export class MemoryStorage implements Storage {
     return { machine: this.#machines.get(nodeId)!, dataDir: `/memory/node-${nodeId}` };
   }
 
-  copy(lifetime: Lifetime): Promise<MemoryStorage> {
+  copy(lifetime: AsyncDisposableStack): MemoryStorage {
     // Copy within one event loop turn, so that the snapshot is consistent across nodes.
     const copies = [...this.#machines].map(([nodeId, machine]) => [nodeId, machine.copy()] as const);
     return MemoryStorage.#open(lifetime, new Map(copies));

@@ -1,6 +1,5 @@
 import { openAdminServer } from "../../../admin/admin-server.ts";
 import { drawSecret } from "../../../data-dir/secret-files.ts";
-import type { Lifetime } from "../../../node/lifetime.ts";
 import { HOST } from "../../configs.ts";
 import type { Testbed } from "../testbed.ts";
 import { controlRoutes } from "./control-routes.ts";
@@ -16,7 +15,7 @@ const FIRST_NODE_ID = 1;
  * The controls bypass ACLs and return the clients' password, so the URL of secured nodes has a secret path.
  */
 export async function serveControls(
-  lifetime: Lifetime,
+  lifetime: AsyncDisposableStack,
   testbed: Testbed,
   { isSecured }: { readonly isSecured: boolean },
 ): Promise<string> {
@@ -24,9 +23,7 @@ export async function serveControls(
   const handle = controlRoutes(testbed, FIRST_NODE_ID, base);
   const routes = [{ method: "*", path: `${base}/test/*`, access: "admin", handle }] as const;
   const pathsHint = "this port serves only the test controls, at POST <controlUrl>/test/<function>";
-  const { port } = await lifetime.start(
-    () => openAdminServer({ host: HOST, port: 0 }, { routes, pathsHint, connectionsMax: CONNECTIONS_MAX }),
-    (server) => server.close(),
-  );
-  return `http://${HOST}:${port}${base}`;
+  const server = await openAdminServer({ host: HOST, port: 0 }, { routes, pathsHint, connectionsMax: CONNECTIONS_MAX });
+  lifetime.defer(() => server.close());
+  return `http://${HOST}:${server.port}${base}`;
 }
