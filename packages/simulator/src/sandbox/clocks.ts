@@ -67,6 +67,7 @@ function installIntl(global: Global): void {
 
 function installTemporal(global: Global): void {
   const { Now, Instant } = Reflect.get(global, "Temporal") ?? {};
+  // Missing in builds of Node.js that use the system's ICU, such as Homebrew's and conda-forge's.
   if (Now === undefined) return;
   for (const [name, convert] of Object.entries(TEMPORAL_NOW)) {
     intercept(Now, name, ({ process, args: [timeZone = Now.timeZoneId()] }) => {
