@@ -4,13 +4,9 @@ import { createInterface } from "node:readline/promises";
 export async function confirmPlan(signal: AbortSignal): Promise<boolean> {
   if (!process.stdin.isTTY) throw new Error("the cluster was not changed; to run this without a terminal, add --yes");
   // The terminal stays in its normal mode, so that Ctrl-C sends a signal.
-  const lines = createInterface({ input: process.stdin, terminal: false, signal });
+  using lines = createInterface({ input: process.stdin, terminal: false, signal });
   process.stderr.write("Continue? [y/N] ");
-  try {
-    for await (const line of lines) return /^y(es)?$/i.test(line.trim());
-    process.stderr.write("\n");
-    return false;
-  } finally {
-    lines.close();
-  }
+  for await (const line of lines) return /^y(es)?$/i.test(line.trim());
+  process.stderr.write("\n");
+  return false;
 }

@@ -61,11 +61,7 @@ export async function askYesOrNo(
   { input, output }: Terminal = terminalOfProcess(),
 ): Promise<boolean> {
   output.write(`${escapeLine(question)} [y/N] `);
-  const lines = createInterface({ input, terminal: false });
-  try {
-    for await (const line of lines) return /^y(es)?$/i.test(line.trim());
-    return false;
-  } finally {
-    lines.close();
-  }
+  using lines = createInterface({ input, terminal: false });
+  for await (const line of lines) return /^y(es)?$/i.test(line.trim());
+  return false;
 }

@@ -16,7 +16,6 @@ import {
   stampLogAppendTime,
   verifyBatchCrc,
 } from "../src/index.ts";
-import { fromHex, toHex } from "./support/golden.ts";
 
 /** A batch that Kafka's Java library wrote, and how the library describes it; see `generated/README.md`. */
 interface GoldenBatch {
@@ -60,11 +59,11 @@ const gzip: Compression = {
 };
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
-const bytesOrNull = (hex: string | null): Uint8Array | null => (hex === null ? null : fromHex(hex));
-const hexOrNull = (bytes: Uint8Array | null): string | null => (bytes === null ? null : toHex(bytes));
+const bytesOrNull = (hex: string | null): Uint8Array | null => (hex === null ? null : Uint8Array.fromHex(hex));
+const hexOrNull = (bytes: Uint8Array | null): string | null => (bytes === null ? null : bytes.toHex());
 
 describe.each(goldenBatches.map((batch) => [batch.name, batch] as const))("%s, as Java writes it", (_name, golden) => {
-  const bytes = fromHex(golden.hex);
+  const bytes = Uint8Array.fromHex(golden.hex);
 
   test("has the header that Java reads", () => {
     const result = readBatchHeader(bytes);
@@ -113,7 +112,7 @@ test.each(plain.map((batch) => [batch.name, batch] as const))("%s, is encoded to
       offsetDelta: record.offset - header.baseOffset,
     })),
   });
-  expect(toHex(encoded)).toBe(golden.hex);
+  expect(encoded.toHex()).toBe(golden.hex);
 });
 
 test("a batch stamped with the log append time matches Java's, byte for byte", () => {
@@ -128,24 +127,24 @@ test("a batch stamped with the log append time matches Java's, byte for byte", (
     baseSequence,
   });
   stampLogAppendTime(encoded, 0, maxTimestamp);
-  expect(toHex(encoded)).toBe(golden.hex);
+  expect(encoded.toHex()).toBe(golden.hex);
 });
 
 test("the markers that end transactions are Java's, byte for byte", () => {
   const markers = goldenBatches.filter((batch) => batch.header.control);
   expect(markers.map((batch) => batch.name)).toEqual(["a commit marker", "an abort marker"]);
   for (const { header, hex } of markers) {
-    const marker = decodeEndTxnMarker(decodeRecords(fromHex(hex))[0]!)!;
+    const marker = decodeEndTxnMarker(decodeRecords(Uint8Array.fromHex(hex))[0]!)!;
     const encoded = encodeEndTxnMarker({ ...header, ...marker, timestamp: header.maxTimestamp });
-    expect(toHex(encoded)).toBe(hex);
+    expect(encoded.toHex()).toBe(hex);
   }
-  expect(markers.map(({ hex }) => decodeEndTxnMarker(decodeRecords(fromHex(hex))[0]!))).toEqual([
+  expect(markers.map(({ hex }) => decodeEndTxnMarker(decodeRecords(Uint8Array.fromHex(hex))[0]!))).toEqual([
     { result: "commit", coordinatorEpoch: 9 },
     { result: "abort", coordinatorEpoch: 0 },
   ]);
 });
 
 test("concatenated batches are iterated in order", () => {
-  const log = Uint8Array.from(goldenBatches.flatMap((batch) => [...fromHex(batch.hex)]));
+  const log = Uint8Array.from(goldenBatches.flatMap((batch) => [...Uint8Array.fromHex(batch.hex)]));
   expect([...readBatches(log)].map(({ header }) => header.crc)).toEqual(goldenBatches.map(({ header }) => header.crc));
 });

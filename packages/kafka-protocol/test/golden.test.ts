@@ -20,7 +20,7 @@ import {
   transactionLogKey,
   uuidFromBase64,
 } from "../src/index.ts";
-import { codecs, fromKafkaJson, goldenVectors, toHex } from "./support/golden.ts";
+import { codecs, fromKafkaJson, goldenVectors } from "./support/golden.ts";
 
 /** Keys that Kafka writes with a two-byte kind before them, which the vectors do not contain. */
 const keyCodecs = new Map<
@@ -57,7 +57,7 @@ describe("what Kafka's Java library writes", () => {
       const expected = fromKafkaJson(codec.fields, json);
       const decoded = codec.decode(bytes, version);
       expect(decoded, `v${version}`).toEqual(expected);
-      expect(toHex(codec.encode(decoded, version)), `v${version}`).toBe(toHex(bytes));
+      expect(codec.encode(decoded, version).toHex(), `v${version}`).toBe(bytes.toHex());
     }
   });
 
@@ -67,7 +67,7 @@ describe("what Kafka's Java library writes", () => {
       const decoded = codec.decode(bytes, version);
       const given = Object.keys(json as object).map((name) => (name === "recordsSizeInBytes" ? "records" : name));
       const value = Object.fromEntries(Object.entries(decoded).filter(([name]) => given.includes(name)));
-      expect(toHex(codec.encode(value, version)), `v${version}`).toBe(toHex(bytes));
+      expect(codec.encode(value, version).toHex(), `v${version}`).toBe(bytes.toHex());
     }
   });
 

@@ -39,18 +39,6 @@ export function machineOf(state: State): Required<Omit<StateMachine, "prepareSna
   };
 }
 
-/** A promise that the test settles. */
-export function deferred<Value = void>(): {
-  promise: Promise<Value>;
-  resolve(value: Value): void;
-  reject(error: Error): void;
-} {
-  let resolve!: (value: Value) => void;
-  let reject!: (error: Error) => void;
-  const promise = new Promise<Value>((...settlers) => ([resolve, reject] = settlers));
-  return { promise, resolve, reject };
-}
-
 /** A test harness for a few {@link MessageLoop}s. Messages, disks and promises advance only in {@link settle}. */
 export class LoopGroup {
   readonly sent: Message[] = [];

@@ -1,14 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
 import { decodeStoredSnapshot, type SnapshotChunk, type SnapshotStore, type StoredSnapshot } from "../src/index.ts";
-import {
-  deferred,
-  LoopGroup,
-  type Member,
-  type MemberOptions,
-  machineOf,
-  type State,
-  soleVoter,
-} from "./loop-group.ts";
+import { LoopGroup, type Member, type MemberOptions, machineOf, type State, soleVoter } from "./loop-group.ts";
 
 /** The ticks until the leader sends a lost chunk again: a heartbeat and an election timeout. */
 const RETRANSMISSION_TICKS = 11;
@@ -96,7 +88,7 @@ describe("a snapshot store", () => {
 
   test("reads a chunk once, however long that takes", async () => {
     const { group, stores, follower, add, offsetsSent } = await withSnapshot();
-    const reading = deferred<Uint8Array>();
+    const reading = Promise.withResolvers<Uint8Array>();
     vi.spyOn(stores.leader, "read").mockReturnValueOnce(reading.promise);
     await add();
     await group.tick(3 * RETRANSMISSION_TICKS);

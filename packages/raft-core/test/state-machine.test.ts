@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from "vitest";
 import type { Entry } from "../src/index.ts";
 import { bytesOf } from "./lab.ts";
-import { deferred, LoopGroup, machineOf, soleVoter, textOf } from "./loop-group.ts";
+import { LoopGroup, machineOf, soleVoter, textOf } from "./loop-group.ts";
 
 describe("an asynchronous state machine", () => {
   test("gets one command at a time, and is read only when it is idle", async () => {
-    const calls = [deferred(), deferred()];
+    const calls = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const started: string[] = [];
     const apply = ({ data }: Entry) => calls[started.push(textOf(data)) - 1]!.promise;
     const leader = await soleVoter(() => ({ stateMachine: { apply } }));
@@ -33,7 +33,7 @@ describe("an asynchronous state machine", () => {
     await first.group.propose(first, "a");
     first.loop.takeSnapshot();
     await first.group.propose(first, "b");
-    const restoring = deferred();
+    const restoring = Promise.withResolvers<void>();
     const { group, state } = await soleVoter((state) => {
       const machine = machineOf(state);
       const restore = (data: Uint8Array) => restoring.promise.then(() => machine.restore(data));
@@ -46,7 +46,7 @@ describe("an asynchronous state machine", () => {
   });
 
   test("gets no command during its snapshot", async () => {
-    const taking = deferred<Uint8Array>();
+    const taking = Promise.withResolvers<Uint8Array>();
     const leader = await soleVoter((state) => ({
       stateMachine: { ...machineOf(state), snapshot: () => taking.promise as never },
     }));

@@ -11,7 +11,8 @@ export interface CallOptions {
 
 /** A pending call of the application. It settles once, and ignores later results. */
 export class Call<Result = unknown> {
-  readonly promise: Promise<Result>;
+  readonly #result = Promise.withResolvers<Result>();
+  readonly promise: Promise<Result> = this.#result.promise;
   isSettled = false;
   /** What to report if the call gives up now. */
   outcome: Outcome = "notApplied";
@@ -22,23 +23,17 @@ export class Call<Result = unknown> {
   deadlineMs = Number.POSITIVE_INFINITY;
   signal: AbortSignal | undefined;
   readonly #onSettled: (call: Call<never>) => void;
-  #resolve!: (result: Result) => void;
-  #reject!: (error: unknown) => void;
 
   constructor(onSettled: (call: Call<never>) => void) {
     this.#onSettled = onSettled;
-    this.promise = new Promise((resolve, reject) => {
-      this.#resolve = resolve;
-      this.#reject = reject;
-    });
   }
 
   resolve(result: Result): void {
-    if (this.#settle()) this.#resolve(result);
+    if (this.#settle()) this.#result.resolve(result);
   }
 
   reject(error: unknown): void {
-    if (this.#settle()) this.#reject(error);
+    if (this.#settle()) this.#result.reject(error);
   }
 
   /** Rejects with the current outcome. */

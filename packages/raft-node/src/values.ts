@@ -147,7 +147,7 @@ function wrap(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return ["array", Array.from(value, wrap)];
   if (types.isUint8Array(value)) {
-    return ["bytes", Buffer.from(value.buffer, value.byteOffset, value.length).toString("base64")];
+    return ["bytes", value.toBase64()];
   }
   if (types.isDate(value)) return ["date", String(value.getTime())];
   if (types.isMap(value)) return ["map", Array.from(value, (entry) => entry.map(wrap))];

@@ -275,10 +275,7 @@ test.each(["follower", "leader"] as const)(
       const started = await start({ machine: () => Object.assign(new Journal(), { apply: (_: unknown) => {} }) });
       const { cluster, other } = started;
       const stuck = cluster.node(started[role]).on("warning", () => {});
-      let release = () => {};
-      const gate = new Promise<void>((resolve) => {
-        release = resolve;
-      });
+      const { promise: gate, resolve: release } = Promise.withResolvers<void>();
       const read = stuck.read(() => gate, { timeoutMs: 60_000 });
       await sleep(20);
       const command = Buffer.alloc(3 << 20);

@@ -17,7 +17,7 @@ async function startWithStalls() {
   const stall = (id: number) => {
     const storage = open.mock.results[id - 1]!.value;
     const complete = vi.spyOn(storage.log as MemoryLog, "complete").mockImplementation(() => {});
-    const { promise, resolve } = withResolvers();
+    const { promise, resolve } = Promise.withResolvers<void>();
     storage.close = () => promise;
     return () => {
       complete.mockRestore();
@@ -26,12 +26,6 @@ async function startWithStalls() {
     };
   };
   return { ...started, stall };
-}
-
-function withResolvers() {
-  let resolve!: () => void;
-  const promise = new Promise<void>((done) => (resolve = done));
-  return { promise, resolve };
 }
 
 test(

@@ -8,19 +8,16 @@ import { fixed, serve, serveWith } from "./serve.ts";
 /** A registry whose comparisons wait until the test continues them. */
 async function withHeldComparison() {
   const runner = new SchemaTaskRunner();
-  const signal = () => {
-    let resolve!: () => void;
-    return Object.assign(new Promise<void>((done) => (resolve = done)), { resolve });
-  };
-  const [held, released] = [signal(), signal()];
+  const held = Promise.withResolvers<void>();
+  const released = Promise.withResolvers<void>();
   const runTask = async (task: SchemaTask) => {
     if (task.writer) {
       held.resolve();
-      await released;
+      await released.promise;
     }
     return runner.run(task);
   };
-  return { send: await serveWith({ runTask }), held, release: released.resolve };
+  return { send: await serveWith({ runTask }), held: held.promise, release: released.resolve };
 }
 
 test("a slow check holds up only new versions of its subject, and is decided on the state at its end", async () => {

@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -26,18 +26,14 @@ export function readmeExample(test: string, name: string, readme = "../README.md
     code: readFileSync(file, "utf8"),
     inReadme: Array.from(readFileSync(pathOf(readme), "utf8").matchAll(/```ts\n([\s\S]*?)```/g), (block) => block[1]!),
     run: async (times = 1) => {
-      const directory = mkdtempSync(join(tmpdir(), "chronik-example-"));
-      try {
-        const program = join(directory, "example.mjs");
-        await bundle(file, program);
-        const printed: string[] = [];
-        while (printed.length < times) {
-          printed.push((await promisify(execFile)(process.execPath, [program], { cwd: directory })).stdout);
-        }
-        return printed;
-      } finally {
-        rmSync(directory, { recursive: true });
+      using directory = mkdtempDisposableSync(join(tmpdir(), "chronik-example-"));
+      const program = join(directory.path, "example.mjs");
+      await bundle(file, program);
+      const printed: string[] = [];
+      while (printed.length < times) {
+        printed.push((await promisify(execFile)(process.execPath, [program], { cwd: directory.path })).stdout);
       }
+      return printed;
     },
   };
 }

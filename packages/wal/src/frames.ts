@@ -2,7 +2,7 @@ import { ByteReader, ByteWriter } from "./bytes.ts";
 import { getUint53, setUint53 } from "./journal/layout.ts";
 import { readSegmentStates, type SegmentState, writeSegmentStates } from "./log/segment-state.ts";
 import type { LogFault } from "./log/types.ts";
-import { asciiBytes, asciiJson, asciiText, hexBytes, hexText } from "./text.ts";
+import { asciiBytes, asciiJson, asciiText } from "./text.ts";
 
 /*
  * The frames that a WAL writes to its journal. A frame's stream number identifies a partition log. It is assigned when
@@ -55,7 +55,7 @@ export function createPayload(identity: LogIdentity, startOffset: number): Uint8
   const topic = asciiBytes(storedTopic(identity));
   const bytes = new Uint8Array(TOPIC_ID_BYTES + 12 + topic.length);
   const view = new DataView(bytes.buffer);
-  bytes.set(hexBytes(identity.topicId));
+  bytes.setFromHex(identity.topicId);
   view.setUint32(TOPIC_ID_BYTES, identity.partition, true);
   setUint53(view, TOPIC_ID_BYTES + 4, startOffset);
   bytes.set(topic, TOPIC_ID_BYTES + 12);
@@ -65,7 +65,7 @@ export function createPayload(identity: LogIdentity, startOffset: number): Uint8
 export function readCreatePayload(bytes: Uint8Array): LogIdentity & { readonly startOffset: number } {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return {
-    topicId: hexText(bytes.subarray(0, TOPIC_ID_BYTES)),
+    topicId: bytes.subarray(0, TOPIC_ID_BYTES).toHex(),
     partition: view.getUint32(TOPIC_ID_BYTES, true),
     startOffset: getUint53(view, TOPIC_ID_BYTES + 4),
     ...readStoredTopic(asciiText(bytes.subarray(TOPIC_ID_BYTES + 12))),

@@ -19,15 +19,6 @@ export function asciiJson(value: unknown): Uint8Array {
   return asciiBytes(JSON.stringify(value).replace(/[\u007f-\uffff]/g, escaped));
 }
 
-/** Decodes a hex string of even length. */
-export function hexBytes(hex: string): Uint8Array {
-  return Uint8Array.from({ length: hex.length / 2 }, (_, at) => Number.parseInt(hex.slice(at * 2, at * 2 + 2), 16));
-}
-
-export function hexText(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-}
-
 /** Prefixes ASCII text with a line that has its CRC-32C. */
 export function withChecksum(text: string): string {
   return `${crc32c(asciiBytes(text))}\n${text}`;

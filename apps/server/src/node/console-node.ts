@@ -98,5 +98,5 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
 function scramVersion(broker: BrokerNode | undefined, mechanism: string, user: string): string | undefined {
   const deletions = broker?.credentialVersion(mechanism, user);
   const credential = deletions === undefined ? undefined : broker?.credentials().scram(mechanism, user);
-  return credential && `${deletions} ${Buffer.from(credential.storedKey).toString("base64")}`;
+  return credential && `${deletions} ${credential.storedKey.toBase64()}`;
 }

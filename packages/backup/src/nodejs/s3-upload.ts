@@ -174,8 +174,7 @@ export class S3Uploader {
   /** The test with a wrong MD5 needs no object of its own: a store that accepts it has received the right bytes. */
   async #sendWithMd5(upload: Upload, md5: Buffer): Promise<PutObjectCommandOutput> {
     const sha256 = hashOf("sha256", upload.body.chunks).toString("hex");
-    const send = (digest: Uint8Array) =>
-      this.#send(upload, { ContentMD5: Buffer.from(digest).toString("base64") }, sha256);
+    const send = (digest: Uint8Array) => this.#send(upload, { ContentMD5: digest.toBase64() }, sha256);
     if (this.#md5 !== "unknown" || performance.now() < this.#md5TestFromMs) return send(md5);
     this.#md5TestFromMs = performance.now() + RETEST_MS;
     try {

@@ -25,12 +25,12 @@ const FIELDS: Readonly<Record<string, Field>> = {
   // `toJSON` returns null if the timestamp is outside the range of dates.
   "%d{iso}": ({ timestamp }) => (timestamp === -1 ? null : new Date(timestamp).toJSON()),
   "%k": (record) => contentOf(record, "key"),
-  "%k{hex}": ({ key }) => key && Buffer.from(key).toString("hex"),
-  "%k{base64}": ({ key }) => key && Buffer.from(key).toString("base64"),
+  "%k{hex}": ({ key }) => key?.toHex() ?? null,
+  "%k{base64}": ({ key }) => key?.toBase64() ?? null,
   "%K": ({ key }) => key?.length ?? -1,
   "%v": (record) => contentOf(record, "value"),
-  "%v{hex}": ({ value }) => value && Buffer.from(value).toString("hex"),
-  "%v{base64}": ({ value }) => value && Buffer.from(value).toString("base64"),
+  "%v{hex}": ({ value }) => value?.toHex() ?? null,
+  "%v{base64}": ({ value }) => value?.toBase64() ?? null,
   "%V": ({ value }) => value?.length ?? -1,
   "%h": ({ headers }) =>
     Buffer.concat(headers.flatMap(({ key, value }, at) => [toBytes(`${at > 0 ? "," : ""}${key}=`), toBytes(value)])),

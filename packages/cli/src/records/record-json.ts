@@ -41,5 +41,5 @@ function unitsToJson(units: Units | undefined): object | undefined {
 export function jsonField(name: "key" | "value" | "result", bytes: Uint8Array | null): object {
   if (bytes === null) return { [name]: null };
   if (bytes.length <= TEXT_BYTES_MAX && isUtf8(bytes)) return { [name]: utf8.decode(bytes) };
-  return { [`${name}Base64`]: Buffer.from(bytes).toString("base64") };
+  return { [`${name}Base64`]: bytes.toBase64() };
 }

@@ -40,7 +40,7 @@ export async function listTokens(cluster: Cluster, from: Destination = "any"): P
   cluster.checkResponse(describeDelegationToken, "delegation tokens", response);
   const tokens = response.tokens.map((token) => ({
     tokenId: token.tokenId,
-    hmac: Buffer.from(token.hmac).toString("base64"),
+    hmac: token.hmac.toBase64(),
     owner: formatPrincipal(token),
     renewers: token.renewers.map(formatPrincipal),
     expiryTime: token.expiryTimestamp,
@@ -61,7 +61,7 @@ export async function createToken(cluster: Cluster, options: TokenOptions): Prom
   cluster.checkResponse(createDelegationToken, "delegation token", response);
   const { tokenId, expiryTimestampMs: expiryTime, maxTimestampMs: maxTime } = response;
   await awaitToken(cluster, tokenId, true);
-  const hmac = Buffer.from(response.hmac).toString("base64");
+  const hmac = response.hmac.toBase64();
   return { tokenId, hmac, owner: formatPrincipal(response), renewers, expiryTime, maxTime };
 }
 

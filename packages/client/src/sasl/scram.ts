@@ -54,7 +54,7 @@ export function* scramExchange(options: ScramExchangeOptions): SaslExchange {
   const signature = scramHmac(hash, storedKey, authMessage);
   const proof = clientKey.map((byte, at) => byte ^ signature[at]!);
 
-  const verdict = text(yield Buffer.from(`${final},p=${Buffer.from(proof).toString("base64")}`));
+  const verdict = text(yield Buffer.from(`${final},p=${proof.toBase64()}`));
   const expected = scramHmac(hash, serverKey, authMessage);
   const shown = Buffer.from(attribute(verdict, "v") ?? "", "base64");
   if (shown.length !== expected.length || !timingSafeEqual(shown, expected)) {

@@ -12,7 +12,6 @@ export const UUID_BYTES = 16;
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 const UUID_PATTERN = /^[0-9a-f]{32}$/;
 const BASE64_PATTERN = /^[A-Za-z0-9_-]{21}[AQgw]$/;
-const BASE64_DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /** Whether `text` is a UUID in this package's form. */
 export function isUuid(text: string): boolean {
@@ -41,35 +40,13 @@ export function writeUuid(uuid: string, target: Uint8Array, position = 0): boole
 
 /** Kafka's printed form of `uuid`. `uuid` must satisfy {@link isUuid}. */
 export function uuidToBase64(uuid: string): string {
-  let text = "";
-  // 128 bits are 21 digits of 6 bits, and 2 bits left over, padded with zeroes to a 22nd.
-  let bits = 0;
-  let bitsCount = 0;
-  for (let i = 0; i < uuid.length; i++) {
-    bits = ((bits << 4) | hexDigit(uuid.charCodeAt(i))) & 0x3ff;
-    bitsCount += 4;
-    if (bitsCount >= 6) {
-      bitsCount -= 6;
-      text += BASE64_DIGITS[(bits >> bitsCount) & 0x3f]!;
-    }
-  }
-  return text + BASE64_DIGITS[(bits << (6 - bitsCount)) & 0x3f]!;
+  return Uint8Array.fromHex(uuid).toBase64({ alphabet: "base64url", omitPadding: true });
 }
 
 /** Parses Kafka's printed form of a UUID. Returns null if `text` is invalid. */
 export function uuidFromBase64(text: string): string | null {
   if (!BASE64_PATTERN.test(text)) return null;
-  let uuid = "";
-  let bits = 0;
-  let bitsCount = 0;
-  for (const digit of text) {
-    bits = ((bits << 6) | BASE64_DIGITS.indexOf(digit)) & 0x3ff;
-    bitsCount += 6;
-    for (; bitsCount >= 4 && uuid.length < 2 * UUID_BYTES; bitsCount -= 4) {
-      uuid += ((bits >> (bitsCount - 4)) & 0xf).toString(16);
-    }
-  }
-  return uuid;
+  return Uint8Array.fromBase64(text, { alphabet: "base64url" }).toHex();
 }
 
 /** Returns the value of a lowercase hexadecimal digit, or −1 for any other character. */

@@ -43,7 +43,7 @@ export const goldenVectors: readonly GoldenVector[] = ["kafka-4.2.0.json", "kafk
   .flatMap(
     (file) => JSON.parse(readFileSync(new URL(`../generated/${file}`, import.meta.url), "utf8")) as StoredVector[],
   )
-  .map(([message, version, json, hex, others]) => ({ message, version, json, bytes: fromHex(hex), others }));
+  .map(([message, version, json, hex, others]) => ({ message, version, json, bytes: Uint8Array.fromHex(hex), others }));
 
 type StoredVector = [string, number, Json, string, Record<string, number | null>];
 
@@ -114,12 +114,4 @@ function convert(field: FieldSpec, json: Json): unknown {
 
 function recordsOfSize(size: number): Uint8Array {
   return Uint8Array.from({ length: size }, (_, i) => 31 * i + 7);
-}
-
-export function fromHex(hex: string): Uint8Array {
-  return new Uint8Array(Buffer.from(hex, "hex"));
-}
-
-export function toHex(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString("hex");
 }

@@ -42,17 +42,13 @@ export class SnapshotDirectory implements Files {
   }
 
   async read(name: string, position: number, sizeBytes: number): Promise<Buffer> {
-    const file = await open(join(this.#path, name), "r");
-    try {
-      const buffer = Buffer.allocUnsafe(sizeBytes);
-      let filled = 0;
-      for (let bytesRead = -1; bytesRead !== 0 && filled < sizeBytes; filled += bytesRead) {
-        ({ bytesRead } = await file.read(buffer, filled, sizeBytes - filled, position + filled));
-      }
-      return buffer.subarray(0, filled);
-    } finally {
-      await file.close();
+    await using file = await open(join(this.#path, name), "r");
+    const buffer = Buffer.allocUnsafe(sizeBytes);
+    let filled = 0;
+    for (let bytesRead = -1; bytesRead !== 0 && filled < sizeBytes; filled += bytesRead) {
+      ({ bytesRead } = await file.read(buffer, filled, sizeBytes - filled, position + filled));
     }
+    return buffer.subarray(0, filled);
   }
 
   remove(name: string): Promise<void> {

@@ -68,7 +68,7 @@ function readId(bytes: Uint8Array): Frame | null {
 
 function readGuid(bytes: Uint8Array): Frame | null {
   if (bytes.length < GUID_BYTES || bytes[0] !== GUID_MAGIC) return null;
-  const hex = Buffer.from(bytes.subarray(1, GUID_BYTES)).toString("hex");
+  const hex = bytes.subarray(1, GUID_BYTES).toHex();
   const guid = hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
   return { schema: { guid }, payload: bytes.subarray(GUID_BYTES) };
 }

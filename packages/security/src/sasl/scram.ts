@@ -88,7 +88,7 @@ class ScramExchange implements SaslExchange {
     }
     this.#claim = claim;
     this.#nonce = claim.first.nonce + randomBytes(NONCE_BYTES).toString("base64");
-    this.#challenge = `r=${this.#nonce},s=${Buffer.from(salt).toString("base64")},i=${iterations}`;
+    this.#challenge = `r=${this.#nonce},s=${salt.toBase64()},i=${iterations}`;
     return { kind: "goesOn", answer: Buffer.from(this.#challenge) };
   }
 

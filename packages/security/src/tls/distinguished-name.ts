@@ -23,7 +23,7 @@ function attribute(pair: Value): string {
   const identifier = dotted(type!.content);
   const word = WORDS.get(identifier);
   if (word !== undefined && STRINGS.has(value!.tag)) return `${word}=${escaped(value!.content)}`;
-  return `${word ?? identifier}=#${Buffer.from(value!.whole).toString("hex")}`;
+  return `${word ?? identifier}=#${value!.whole.toHex()}`;
 }
 
 const WORDS: ReadonlyMap<string, string> = new Map([

@@ -69,5 +69,5 @@ function issuerKey(issuer: Value): string {
 }
 
 function hex({ content }: Value): string {
-  return Buffer.from(content).toString("hex");
+  return content.toHex();
 }

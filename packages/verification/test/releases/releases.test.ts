@@ -28,10 +28,10 @@ describe.each(releases)("%s", (file) => {
   const now = encodeSamples();
 
   it("its metadata decodes, and ours is byte-identical", () => {
-    const decoded = recorded.proposals.map((bytes) => decodeProposal(fromHex(bytes)));
+    const decoded = recorded.proposals.map((bytes) => decodeProposal(Uint8Array.fromHex(bytes)));
     expect(decoded).toEqual(COMMANDS.map(proposalOf));
     expect(now.proposals).toEqual(recorded.proposals);
-    expect(decodeSnapshot(fromHex(recorded.snapshot)).image).toEqual(sampleImage());
+    expect(decodeSnapshot(Uint8Array.fromHex(recorded.snapshot)).image).toEqual(sampleImage());
     expect(now.snapshot).toBe(recorded.snapshot);
   });
 
@@ -65,17 +65,13 @@ describe.each(releases)("%s", (file) => {
   });
 });
 
-function fromHex(text: string): Uint8Array {
-  return Uint8Array.from(Buffer.from(text, "hex"));
-}
-
 function unframe(text: string): { header: Uint8Array; payload: Uint8Array } {
   const frames: { header: Uint8Array; payload: Uint8Array }[] = [];
   const reader = new FrameReader({
     frameBytesMax: 1 << 20,
     onFrame: (_, header, payload) => frames.push({ header, payload }),
   });
-  expect(reader.push(fromHex(text))).toBeNull();
+  expect(reader.push(Uint8Array.fromHex(text))).toBeNull();
   expect(frames).toHaveLength(1);
   return frames[0]!;
 }

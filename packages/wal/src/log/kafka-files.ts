@@ -1,4 +1,4 @@
-import { asciiBytes, asciiText, hexBytes, hexText } from "../text.ts";
+import { asciiBytes, asciiText } from "../text.ts";
 import type { EpochStart } from "./types.ts";
 
 /* File names and text files in Apache Kafka's layout, so that Kafka's tools can read a log directory. */
@@ -126,7 +126,7 @@ export function partitionMetadata(topicId: string): Uint8Array {
 /** Reverses {@link partitionMetadata}. Returns null for other contents. */
 export function topicIdOfMetadata(bytes: Uint8Array): string | null {
   const text = /^version: 0\ntopic_id: ([\w-]{21}[AQgw])$/.exec(asciiText(bytes))?.[1];
-  return text === undefined ? null : hexText(asciiBytes(atob(text.replaceAll("-", "+").replaceAll("_", "/"))));
+  return text === undefined ? null : Uint8Array.fromBase64(text, { alphabet: "base64url" }).toHex();
 }
 
 /** The contents of `leader-epoch-checkpoint`. */
@@ -137,8 +137,5 @@ export function leaderEpochCheckpoint(epochs: readonly EpochStart[]): Uint8Array
 
 /** Formats 32 hex digits as Kafka prints a UUID: URL-safe base64 without padding. */
 function uuidText(hex: string): string {
-  return btoa(asciiText(hexBytes(hex)))
-    .replaceAll("+", "-")
-    .replaceAll("/", "_")
-    .replaceAll("=", "");
+  return Uint8Array.fromHex(hex).toBase64({ alphabet: "base64url", omitPadding: true });
 }

@@ -117,6 +117,6 @@ function readable(bytes: Uint8Array): string {
   try {
     return escapeLine(JSON.stringify(utf8.decode(bytes)));
   } catch {
-    return `base64:${Buffer.from(bytes).toString("base64")}`;
+    return `base64:${bytes.toBase64()}`;
   }
 }

@@ -1,4 +1,3 @@
-import { Buffer } from "node:buffer";
 import { toBinary } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
 import type { DecodeOptions, ParsedSchema, ParseSchema, SchemaSource } from "../format.ts";
@@ -56,7 +55,7 @@ class ProtobufSchema implements ParsedSchema {
   format(name: string): string {
     switch (name.toLowerCase()) {
       case "serialized":
-        return Buffer.from(toBinary(FileDescriptorProtoSchema, compileDescriptor(this.#schema))).toString("base64");
+        return toBinary(FileDescriptorProtoSchema, compileDescriptor(this.#schema)).toBase64();
       case "ignore_extensions":
         return printFile(this.#schema.tree, { ignoreExtensions: true, maxLength: this.text.length });
       default:

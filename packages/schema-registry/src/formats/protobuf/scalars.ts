@@ -1,5 +1,4 @@
 /** Converts scalar values between the wire format and JSON, in which 64-bit integers are strings. */
-import { Buffer } from "node:buffer";
 import { type DescEnum, ScalarType } from "@bufbuild/protobuf";
 import { type BinaryReader, type BinaryWriter, base64Decode, WireType } from "@bufbuild/protobuf/wire";
 import { type Json, JsonNumber } from "../json-text.ts";
@@ -38,7 +37,7 @@ export function isZero(value: Scalar): boolean {
 }
 
 export function printScalar(value: Scalar): string {
-  if (value instanceof Uint8Array) return `"${Buffer.from(value).toString("base64")}"`;
+  if (value instanceof Uint8Array) return `"${value.toBase64()}"`;
   if (typeof value === "bigint" || (typeof value === "number" && !Number.isFinite(value))) return `"${value}"`;
   return Object.is(value, -0) ? "-0.0" : JSON.stringify(value);
 }

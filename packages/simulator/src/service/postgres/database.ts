@@ -69,23 +69,19 @@ async function runFunction(
   const password = randomUUID();
   const server = new PostgresServer(engine, password);
   const closers = new Set<() => void>();
-  let fail: (error: unknown) => void;
+  const { promise: failed, reject: fail } = Promise.withResolvers<never>();
   const listener = createServer({ noDelay: true }, (socket) => closers.add(serve(server, socket, fail)));
   await once(listener.listen(0, "127.0.0.1"), "listening");
   const postgresUrl = `postgres://postgres:${password}@127.0.0.1:${(listener.address() as AddressInfo).port}/postgres`;
-  let timer: NodeJS.Timeout | undefined;
-  const stalled = new Promise<never>((_, reject) => {
-    fail = reject;
-    let seen: number | undefined;
-    timer = setInterval(() => {
-      const { executionCount } = server;
-      const wait = server.wait ?? server.lockWait;
-      if (wait !== undefined && executionCount === seen) reject(new Error(waitText(wait)));
-      seen = wait && executionCount;
-    }, STALL_CHECK_MS);
-  });
+  let seen: number | undefined;
+  const timer = setInterval(() => {
+    const { executionCount } = server;
+    const wait = server.wait ?? server.lockWait;
+    if (wait !== undefined && executionCount === seen) fail(new Error(waitText(wait)));
+    seen = wait && executionCount;
+  }, STALL_CHECK_MS);
   try {
-    await abortable(Promise.race([(async () => setup({ postgresUrl }))(), stalled]), signal);
+    await abortable(Promise.race([(async () => setup({ postgresUrl }))(), failed]), signal);
     if (server.isHeld) throw new Error("it left a transaction open; await the migrations");
   } finally {
     clearInterval(timer);

@@ -65,5 +65,5 @@ function withBytes(this: unknown, name: string, value: unknown): unknown {
   // `value` is already the result of `Buffer.toJSON`, so read the original from the holder.
   const original = (this as Record<string, unknown>)[name];
   if (!(original instanceof Uint8Array)) return value;
-  return Buffer.from(original.buffer, original.byteOffset, original.byteLength).toString("base64");
+  return original.toBase64();
 }

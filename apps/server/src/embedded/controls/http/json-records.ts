@@ -36,7 +36,7 @@ export function recordFromJson({ partition, offset, timestamp, ...raw }: JsonRec
 export function recordToJson(record: RecordToProduce): object {
   const fields = fieldsOf(record);
   const { key, value, headers = [], timestamp } = encodeRecord(fields);
-  const json = (bytes: Uint8Array | null) => bytes && { base64: Buffer.from(bytes).toString("base64") };
+  const json = (bytes: Uint8Array | null) => bytes && { base64: bytes.toBase64() };
   const byName = new Map<string, unknown[]>();
   for (const header of headers) byName.getOrInsert(header.key, []).push(json(header.value));
   const { partition } = fields;
