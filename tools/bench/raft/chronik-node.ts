@@ -11,16 +11,8 @@ const machine = new Machine();
 let node: Awaited<ReturnType<typeof open>>;
 let stopLoad: () => Promise<LoadResult>;
 
-function open({ id, directory, listenAddress, advertisedAddress, bootstrap, automaticSnapshots }: OpenOptions) {
-  return openRaftNode({
-    id,
-    directory,
-    address: advertisedAddress,
-    listen: listenAddress,
-    machine,
-    ...(bootstrap && { bootstrap }),
-    ...(!automaticSnapshots && NO_AUTOMATIC_SNAPSHOTS),
-  });
+function open({ automaticSnapshots, ...options }: OpenOptions) {
+  return openRaftNode({ ...options, machine, ...(!automaticSnapshots && NO_AUTOMATIC_SNAPSHOTS) });
 }
 
 serve<BenchNode>({

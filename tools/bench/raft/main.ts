@@ -1,7 +1,6 @@
 /** Compares `@chronik/raft-node` with hashicorp/raft on BoltDB, and checks its targets. */
 import { readFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { buildGo } from "../../go.ts";
 import { typeScriptCommand } from "../../raft-node/node-process.ts";
@@ -17,8 +16,7 @@ missed.
   --only <rows>      Measure only these rows (repeatable): ${Object.keys(GROUPS).join(", ")}
   --state-mb <n>     Size of the state for transfer, add and snapshot (default 300)
   --seconds <n>      Duration of a turn of writes (default 4)
-  --rounds <n>       Measured turns per system; times and rates are medians, pauses and memory the worst (default 3)
-  --directory <dir>  Parent of the data directories, which decides the disk (default: the temporary directory)`;
+  --rounds <n>       Measured turns per system; times and rates are medians, pauses and memory the worst (default 3)`;
 
 const { values } = parseFlags(HELP, {
   options: {
@@ -26,7 +24,6 @@ const { values } = parseFlags(HELP, {
     "state-mb": { type: "string", default: "300" },
     seconds: { type: "string", default: "4" },
     rounds: { type: "string", default: "3" },
-    directory: { type: "string", default: tmpdir() },
   },
 });
 const stateBytes = 1e6 * positiveInteger("state-mb", values["state-mb"]);
@@ -34,7 +31,7 @@ const seconds = positiveInteger("seconds", values.seconds);
 const rounds = positiveInteger("rounds", values.rounds);
 for (const name of values.only) if (!Object.hasOwn(GROUPS, name)) exitWithUsageError(`unknown rows "${name}"`);
 
-await inTempDir({ name: "bench-raft", parent: resolve(values.directory) }, async (directory, signal) => {
+await inTempDir({ name: "bench-raft" }, async (directory, signal) => {
   const source = join(import.meta.dirname, "hashicorp");
   const program = join(directory, "hashicorp");
   await buildGo(source, program, signal);

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../raft-node/until.ts";
 import type { BenchProcess, Cluster } from "./cluster.ts";
+import type { CountingProxy } from "./counting-proxy.ts";
 import { measurePeakGrowth } from "./memory.ts";
 import { type LoadResult, RECORD_BYTES } from "./protocol.ts";
 
@@ -46,11 +47,11 @@ export async function measureAdd(
 ): Promise<{ seconds: number; elections: number }> {
   const leader = await prepareState(cluster, stateBytes);
   await takeSnapshot(leader, stateBytes);
-  const { node, ...member } = await cluster.startFourthNode();
+  const { process: node, options } = await cluster.startNewNode();
   const { term } = await leader.call("status");
   await leader.call("startLoad", BACKGROUND_LOAD);
   const startMs = performance.now();
-  await leader.call("add", member);
+  await leader.call("add", { id: options.id, address: options.address });
   await untilRestored(cluster, node);
   const { appliedIndex } = await leader.call("status");
   await until("the new node to catch up", cluster.signal, async () => {
@@ -64,16 +65,16 @@ export async function measureAdd(
 }
 
 /** Adds a node to an idle, proxied cluster, and returns all bytes between the nodes per byte of the snapshot. */
-export async function measureTransfer(cluster: Cluster, stateBytes: number): Promise<number> {
+export async function measureTransfer(cluster: Cluster, proxy: CountingProxy, stateBytes: number): Promise<number> {
   const leader = await prepareState(cluster, stateBytes);
   const snapshotBytes = await takeSnapshot(leader, stateBytes);
-  const { node, ...member } = await cluster.startFourthNode();
-  const bytesBefore = cluster.proxy.bytes;
-  await leader.call("add", member);
+  const { process: node, options } = await cluster.startNewNode();
+  const bytesBefore = proxy.bytes;
+  await leader.call("add", { id: options.id, address: options.address });
   await untilRestored(cluster, node);
   // Count any chunks that are sent again, too.
   await sleep(SETTLE_MS);
-  const bytes = cluster.proxy.bytes - bytesBefore;
+  const bytes = proxy.bytes - bytesBefore;
   if (bytes < stateBytes) throw new Error(`only ${bytes} bytes of a state of ${stateBytes} bytes crossed the proxy`);
   return bytes / snapshotBytes;
 }

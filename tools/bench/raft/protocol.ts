@@ -1,17 +1,11 @@
 /** What the node programs of both systems implement: `chronik-node.ts` and `hashicorp/`. */
+import type { MemberOptions } from "../../raft-node/cluster.ts";
 
 export const WRITE_BYTES = 128;
 /** The size of one record of the large state, including its key. */
 export const RECORD_BYTES = 1000;
 
-export interface OpenOptions {
-  readonly id: number;
-  readonly directory: string;
-  readonly listenAddress: string;
-  /** The address that other nodes connect to, which may be that of a proxy. */
-  readonly advertisedAddress: string;
-  /** Absent on a node that will be added. */
-  readonly bootstrap?: Readonly<Record<number, string>>;
+export interface OpenOptions extends MemberOptions {
   readonly automaticSnapshots: boolean;
 }
 

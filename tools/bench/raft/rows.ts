@@ -1,9 +1,9 @@
 /** The rows of the table with their targets, grouped by the turns that measure them. */
-import { readFileSync } from "node:fs";
 import { formatInteger, formatMegabytes } from "../shared/output.ts";
 import { median } from "../shared/statistics.ts";
 import { inTurnOrder, takeTurns } from "../shared/turns.ts";
 import { Cluster, type ClusterOptions, type System } from "./cluster.ts";
+import { CountingProxy } from "./counting-proxy.ts";
 import {
   BACKGROUND_LOAD,
   measureAdd,
@@ -12,8 +12,6 @@ import {
   measureWritesPerSecond,
 } from "./measurements.ts";
 import { WRITE_BYTES } from "./protocol.ts";
-
-const EXAMPLE = new URL("../../../packages/raft-node/examples/key-value.mjs", import.meta.url);
 
 export interface Bench extends ClusterOptions {
   /** Chronik, then hashicorp/raft. */
@@ -32,14 +30,10 @@ export interface Row {
 }
 
 export const GROUPS: Readonly<Record<string, (bench: Bench) => Promise<Row[]>>> = {
-  async lines() {
-    const lines = readFileSync(EXAMPLE, "utf8").trimEnd().split("\n").length;
-    return [limitRow("lines of the key-value example", [lines], 50, String)];
-  },
-
   async transfer(bench) {
-    const once = { ...bench, rounds: 1, isProxied: true };
-    const ratios = await onNewClusters(once, (cluster) => measureTransfer(cluster, bench.stateBytes));
+    using proxy = new CountingProxy();
+    const once = { ...bench, rounds: 1, proxy };
+    const ratios = await onNewClusters(once, (cluster) => measureTransfer(cluster, proxy, bench.stateBytes));
     return [limitRow("bytes sent per byte of a snapshot", ratios.flat(), 1.1, (ratio) => ratio.toFixed(3))];
   },
 

@@ -1,14 +1,11 @@
 /** The process of one node. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { openRaftNode } from "../../raft-node/built.ts";
+import type { MemberOptions } from "../../raft-node/cluster.ts";
 import { serve } from "../../raft-node/serve.ts";
 import { type Command, Machine } from "./machine.ts";
 
-export interface OpenOptions {
-  readonly id: number;
-  readonly directory: string;
-  readonly address: string;
-  readonly bootstrap?: Readonly<Record<number, string>>;
+export interface OpenOptions extends MemberOptions {
   readonly electionTimeoutMs: number;
 }
 

@@ -27,7 +27,7 @@ export interface RunResult extends Pick<Clients, "history" | "retries"> {
 /** Records a history. Throws if a node crashes, the cluster does not recover, or the final states differ. */
 export async function run(options: RunOptions): Promise<RunResult> {
   mkdirSync(options.directory);
-  const cluster = new Cluster(options.directory, options.signal);
+  await using cluster = new Cluster(options.directory, options.signal);
   try {
     await cluster.bootstrap();
     const pad = { command: { kind: "pad", bytes: PADDING_BYTES } } as const;
@@ -38,8 +38,6 @@ export async function run(options: RunOptions): Promise<RunResult> {
   } catch (error) {
     // A crash of a node explains the errors that follow it.
     throw cluster.signal.aborted ? cluster.signal.reason : error;
-  } finally {
-    await cluster.stop();
   }
 }
 

@@ -28,8 +28,8 @@ type node struct {
 type openOptions struct {
 	ID                 int
 	Directory          string
-	ListenAddress      string
-	AdvertisedAddress  string
+	Listen             string
+	Address            string
 	Bootstrap          map[raft.ServerID]raft.ServerAddress
 	AutomaticSnapshots bool
 }
@@ -68,11 +68,11 @@ func (n *node) open(options openOptions) error {
 	if err != nil {
 		return err
 	}
-	advertised, err := net.ResolveTCPAddr("tcp", options.AdvertisedAddress)
+	advertised, err := net.ResolveTCPAddr("tcp", options.Address)
 	if err != nil {
 		return err
 	}
-	transport, err := raft.NewTCPTransport(options.ListenAddress, advertised, 3, timeout, os.Stderr)
+	transport, err := raft.NewTCPTransport(options.Listen, advertised, 3, timeout, os.Stderr)
 	if err != nil {
 		return err
 	}
