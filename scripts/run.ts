@@ -64,7 +64,7 @@ const benchmarks: Record<string, Benchmark> = {
     file: "tools/bench/cluster/failover.ts",
   },
   growth: {
-    what: "Measure the cost of 10,000 idle partitions and 10,000 idle connections",
+    what: "Measure the cost of 10,000 idle partitions",
     package: "@chronik/server",
     file: "tools/bench/cluster/growth.ts",
   },
@@ -79,8 +79,13 @@ const benchmarks: Record<string, Benchmark> = {
     file: "tools/bench/tiering/main.ts",
   },
   fetch: {
-    what: "Measure the event loop cost of small, large and many-partition fetches",
+    what: "Measure the event loop cost of fetching many idle partitions",
     file: "tools/bench/node/fetch.ts",
+    source: true,
+  },
+  crc32c: {
+    what: "Compare the speed of the checksum with @node-rs/crc32",
+    file: "tools/bench/node/crc32c.ts",
     source: true,
   },
   embed: {

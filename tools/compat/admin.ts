@@ -1,13 +1,10 @@
 /* Runs Chronik's administrative commands against Apache Kafka. */
-import { execFile } from "node:child_process";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { ADMIN_STEPS, ADMIN_USER, AdminSession, BROKER_SETTINGS } from "../../apps/server/test/cli/admin-scenario.ts";
-import { findChronik } from "../../packages/chaos-cli/src/chronik-command.ts";
 import { findFreePorts } from "../../packages/chaos-cli/src/free-ports.ts";
-import { KafkaNode } from "../bench/cluster/kafka-node.ts";
-import { untilServing } from "../bench/cluster/until-serving.ts";
 import { exitWithUsageError, inTempDir, parseFlags } from "../command.ts";
+import { runChronik } from "../servers/chronik.ts";
+import { KafkaNode } from "../servers/kafka-node.ts";
 
 const HELP = `npm run verify clients -- admin --kafka-libs <dir>
 
@@ -16,19 +13,11 @@ partitions and transactions against it.
 
   --kafka-libs <dir>  Apache Kafka's jars (see docs/internals/client-checks.md)`;
 
-const READY_MS_MAX = 300_000;
-
 const { values: flags } = parseFlags(HELP, { options: { "kafka-libs": { type: "string" } } });
 const libs = flags["kafka-libs"] ?? exitWithUsageError("--kafka-libs is required");
 
-async function runChronik(args: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
-  const [program, ...prefix] = findChronik(undefined);
-  const { stdout } = await promisify(execFile)(program, [...prefix, ...args], { signal });
-  return stdout.trimEnd().split("\n");
-}
-
 /** Clients use `port`. The broker talks to itself on the next two, without authentication. */
-async function startKafka(directory: string, port: number, signal: AbortSignal): Promise<{ stop(): Promise<unknown> }> {
+function startKafka(directory: string, port: number, signal: AbortSignal): Promise<KafkaNode> {
   const [clients, broker, controller] = [port, port + 1, port + 2].map((each) => `127.0.0.1:${each}`);
   const settings = {
     ...BROKER_SETTINGS,
@@ -50,21 +39,14 @@ async function startKafka(directory: string, port: number, signal: AbortSignal):
     .map(([name, value]) => `${name}=${value}\n`)
     .join("");
   const options = { format: ["--add-scram", ADMIN_USER], javaFlags: ["-XX:TieredStopAtLevel=1"] };
-  const node = await KafkaNode.start({ libs, directory, name: "kafka", properties, signal, ...options });
-  const server = { name: "Apache Kafka", stop: () => node.stop() };
-  return untilServing(server, {
-    broker: broker!,
-    topics: [{ topic: "ready" }],
-    directory,
-    timeoutMs: READY_MS_MAX,
-    signal,
-  });
+  return KafkaNode.start(port + 1, { libs, directory, name: "kafka", properties, signal, ...options });
 }
 
 await inTempDir({ name: "admin" }, async (directory, signal) => {
   const port = await findFreePorts(3);
   const kafka = await startKafka(directory, port, signal);
-  const session = new AdminSession((args) => runChronik(args, signal), `127.0.0.1:${port}`, directory);
+  const run = async (args: readonly string[]) => (await runChronik(args, signal)).trimEnd().split("\n");
+  const session = new AdminSession(run, `127.0.0.1:${port}`, directory);
   let hasPassed = true;
   for (const [name, step] of Object.entries(ADMIN_STEPS)) {
     try {

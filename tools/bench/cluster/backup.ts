@@ -1,19 +1,18 @@
 /* Measures the cost of the backup: `npm run bench -- backup`. */
+import { execFile } from "node:child_process";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { inTempDir, parseFlags, positiveInteger } from "../../command.ts";
-import { hasMinio, NO_MINIO } from "../../minio.ts";
+import { promisify } from "node:util";
+import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
+import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
+import { runClientCommand } from "../../servers/chronik.ts";
 import { ENVIRONMENT_TEXT, formatNumber } from "../shared/output.ts";
-import {
-  type BackupLoad,
-  type BackupSetup,
-  backupSettings,
-  compareBackup,
-  THROUGHPUT,
-  withStore,
-} from "./backup-turns.ts";
+import { takeTurns } from "../shared/turns.ts";
 import { sendPaced } from "./kafka/paced.ts";
-import { chronik } from "./local-clusters.ts";
+import { prebuiltRequest, sendPrebuilt } from "./kafka/prebuilt.ts";
+import { type Store, startStore } from "./store.ts";
 
 const HELP = `npm run bench -- backup [options]
 
@@ -37,51 +36,93 @@ const { values } = parseFlags(HELP, {
 const seconds = positiveInteger("seconds", values.seconds);
 const rounds = positiveInteger("rounds", values.rounds);
 const IDLE_MS = 60_000;
+const PARTITIONS = [0, 1, 2, 3];
 
-async function produce({ proxy, clusters, signal }: BackupSetup): Promise<void> {
-  const systems = [
-    { name: "off", cluster: await clusters.start("off", []), hasBackup: false },
-    { name: "on", cluster: await clusters.start("on", backupSettings(proxy, "produce", seconds)), hasBackup: true },
-  ];
-  const compare = async (what: string, load: BackupLoad): Promise<void> => {
-    const [off, on] = await compareBackup(systems, load, { proxy, seconds, rounds });
-    const figures = `${formatNumber(on!.median)} ${load.unit} with the backup, ${formatNumber(off!.median)} without`;
-    console.log(`${what}: ${(on!.median / off!.median).toFixed(2)}× (${figures})`);
-    console.log(`uploaded in each round: ${on!.uploadRates.map(formatNumber).join(", ")} MB/s`);
-  };
-  await compare("throughput", THROUGHPUT);
-  await compare("p99 at 2,000 requests/s", {
+/** A load on the topic `load`. */
+interface Load {
+  readonly name: string;
+  readonly unit: string;
+  /**
+   * Unmeasured turns, so that every upload that overlaps the measured turn is as large as under a steady load. An
+   * upload of a saturated node lasts for most of a turn, so it may have begun in the previous one.
+   */
+  readonly leadTurns: number;
+  run(cluster: Cluster, signal: AbortSignal): Promise<number>;
+}
+
+const LOADS: readonly Load[] = [
+  {
+    name: "throughput",
+    unit: "MB/s",
+    leadTurns: 2,
+    async run(cluster) {
+      const request = prebuiltRequest("load", { partitions: PARTITIONS, batchBytes: 64_000 });
+      return (await sendPrebuilt(cluster.address(1), request, seconds)) / 1e6;
+    },
+  },
+  {
+    name: "p99 at 2,000 requests/s",
     unit: "ms",
     leadTurns: 1,
-    run: async (cluster) => {
-      const leaders = Array.from({ length: 4 }, () => cluster.address(1));
+    async run(cluster, signal) {
+      const leaders = PARTITIONS.map(() => cluster.address(1));
       return (await sendPaced({ topic: "load", leaders, requestsPerS: 2000, seconds, signal })).latency.p99;
     },
-  });
+  },
+];
+
+async function produce({ proxy, startNode, signal }: Store): Promise<void> {
+  const off = { name: "off", cluster: await startNode("off", { prefix: null }) };
+  // The node makes one restore point in each turn.
+  const settings = [`remote.backup.max.age.ms=${3000 * seconds}`];
+  const on = { name: "on", cluster: await startNode("on", { settings }) };
+  for (const { name, unit, leadTurns, run } of LOADS) {
+    // The comparison is too favorable if the node uploads much less than it receives.
+    const uploadRates: number[] = [];
+    const [without, withBackup] = await takeTurns([off, on], { rounds, unit }, async ({ cluster }) => {
+      await runClientCommand(cluster, `topics create load --partitions ${PARTITIONS.length}`);
+      for (let turn = 0; turn < leadTurns; turn++) await run(cluster, signal);
+      const before = (await proxy.counts()).discardedBytes;
+      const result = await run(cluster, signal);
+      const uploadedBytes = (await proxy.counts()).discardedBytes - before;
+      await runClientCommand(cluster, "topics delete load --yes");
+      if (cluster === on.cluster) {
+        uploadRates.push(uploadedBytes / 1e6 / seconds);
+        await runClientCommand(cluster, "backup now");
+      }
+      await promisify(execFile)("sync");
+      return result;
+    });
+    const figures = `${formatNumber(withBackup!)} ${unit} with the backup, ${formatNumber(without!)} without`;
+    console.log(`${name}: ${(withBackup! / without!).toFixed(2)}× (${figures})`);
+    console.log(`uploaded in each round: ${uploadRates.slice(-rounds).map(formatNumber).join(", ")} MB/s`);
+  }
 }
 
-async function idle({ proxy, clusters }: BackupSetup): Promise<void> {
-  const { endpoint, counts } = proxy;
-  const cluster = await clusters.start("idle", [`remote.storage.url=s3://backups/idle?endpoint=${endpoint}`], {
-    nodeCount: 3,
-  });
-  await chronik(cluster, "topics create quiet --partitions 1000");
+async function idle({ proxy, startNode, signal }: Store): Promise<void> {
+  const cluster = await startNode("idle", { nodeCount: 3 });
+  await runClientCommand(cluster, "topics create quiet --partitions 1000");
   await cluster.waitForSync("quiet");
-  await chronik(cluster, "backup now");
-  const before = (await counts()).requests;
+  await runClientCommand(cluster, "backup now");
+  const before = (await proxy.counts()).requests;
   if (before === 0) throw new Error("the proxy has counted no request");
-  await sleep(IDLE_MS);
-  console.log(`three idle nodes with 1,000 partitions: ${(await counts()).requests - before} requests in a minute`);
+  await sleep(IDLE_MS, undefined, { signal });
+  const requests = (await proxy.counts()).requests - before;
+  console.log(`three idle nodes with 1,000 partitions: ${requests} requests in a minute`);
 }
 
-async function main(directory: string, store: string, signal: AbortSignal): Promise<void> {
-  const cases = Object.entries({ produce, idle }).filter(([name]) => name === (values.only ?? name));
-  if (cases.length === 0) throw new Error("--only must be produce or idle");
-  if (!hasMinio()) throw new Error(NO_MINIO);
+const cases = Object.entries({ produce, idle }).filter(([name]) => name === (values.only ?? name));
+if (cases.length === 0) exitWithUsageError("--only must be produce or idle");
+await inTempDir({ name: "bench" }, async (directory, signal) => {
   console.log(ENVIRONMENT_TEXT);
-  for (const [, measure] of cases) await withStore({ directory, store, signal }, measure);
-}
-
-await inTempDir({ name: "bench", keep: false }, (directory, signal) =>
-  inTempDir({ name: "store", parent: values.store, keep: false }, (store) => main(directory, store, signal)),
-);
+  using minioParent = mkdtempDisposableSync(join(values.store, "chronik-store-"));
+  for (const [, measure] of cases) {
+    await using store = await startStore({
+      directory,
+      minioParent: minioParent.path,
+      mode: { kind: "discard" },
+      signal,
+    });
+    await measure(store);
+  }
+});

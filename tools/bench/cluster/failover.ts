@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { formatReport } from "../../../packages/chaos-cli/src/report.ts";
 import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { runChaos, startChronik, startKafka } from "../../compat/chaos/controlled-clusters.ts";
-import { kafkaVersion } from "./kafka-cluster.ts";
+import { kafkaVersion } from "../../servers/kafka-node.ts";
 
 const HELP = `npm run bench -- failover --kafka-libs <dir> [options]
 

@@ -11,11 +11,11 @@ export function cpuMsOf(pids: readonly (number | undefined)[]): number {
 }
 
 /** Returns a function that reports the total CPU time of the JIT compiler threads of JVMs (NaN if unavailable). */
-export function watchCompilerThreads(pids: () => readonly (number | undefined)[]): () => number {
+export function watchCompilerThreads(pids: readonly (number | undefined)[]): () => number {
   // A JVM ends surplus compiler threads, whose time must stay in the total.
   const cpuMsByThread = new Map<string, number>();
   return () => {
-    for (const tasks of pids().map((pid) => `/proc/${pid}/task`)) {
+    for (const tasks of pids.map((pid) => `/proc/${pid}/task`)) {
       for (const thread of existsSync(tasks) ? readdirSync(tasks) : []) {
         try {
           const stat = readFileSync(`${tasks}/${thread}/stat`, "utf8");
@@ -31,7 +31,7 @@ export function watchCompilerThreads(pids: () => readonly (number | undefined)[]
 }
 
 /** Returns the total CPU time of this process's children that have exited, or NaN if unavailable. */
-export function exitedChildrenCpuMs(): number {
+function exitedChildrenCpuMs(): number {
   if (!existsSync("/proc/self/stat")) return Number.NaN;
   // cutime and cstime, in ticks of 10 ms; see proc(5).
   const ticks = readFileSync("/proc/self/stat", "utf8").split(") ").at(-1)!.split(" ").slice(13, 15);

@@ -1,29 +1,21 @@
-/* Measures what idle partitions and connections cost a node: `npm run bench -- growth`. */
-
-import { once } from "node:events";
-import { connect, type Socket } from "node:net";
+/* Measures what idle partitions cost a node: `npm run bench -- growth`. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
-import { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
-import { inTempDir, parseFlags } from "../../command.ts";
-import { OUTPUT_FLAGS } from "../shared/flags.ts";
-import { ENVIRONMENT, ENVIRONMENT_TEXT } from "../shared/output.ts";
-import type { Endpoint } from "./exchange.ts";
+import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
+import { inTempDir, parseFlags, positiveInteger } from "../../command.ts";
+import { startChronikCluster } from "../../servers/chronik.ts";
+import { createTopics } from "../../servers/create-topics.ts";
+import { ENVIRONMENT_TEXT } from "../shared/output.ts";
 import { prebuiltRequest, requireAccepted, sendPrebuilt } from "./kafka/prebuilt.ts";
-import { untilServing } from "./until-serving.ts";
 
 const HELP = `npm run bench -- growth [options]
 
-Measure one node with one partition, with many, and then also with many connections. Only one partition has load.
+Measure the idle CPU usage, the memory and the restart time of one node, with one partition and with many. Each
+measurement follows a load on one partition. Needs Linux.
 
   --partitions <n>   Number of partitions, each with one record (default 10000)
-  --connections <n>  Number of connections; ulimit -n must allow 4000 more (default 10000)
-  --seconds <n>      Duration of each load and idle phase (default 3)
-  --keep             Keep data and logs (always kept after an error)
-  --json             Print one JSON document instead of the table`;
+  --seconds <n>      Duration of each load and idle phase (default 3)`;
 
 const NODE = 1;
-const READY_MS_MAX = 120_000;
 const CALM_SHARE = 0.15;
 const CALM_S_MAX = 300;
 const LARGE_BATCH_BYTES = 10_000_000;
@@ -37,73 +29,44 @@ const BUSY_CONFIGS = {
 const { values } = parseFlags(HELP, {
   options: {
     partitions: { type: "string", default: "10000" },
-    connections: { type: "string", default: "10000" },
     seconds: { type: "string", default: "3" },
-    keep: { type: "boolean", default: false },
-    ...OUTPUT_FLAGS,
   },
 });
-const seconds = Number(values.seconds);
+const partitionCount = positiveInteger("partitions", values.partitions);
+const seconds = positiveInteger("seconds", values.seconds);
 
 type Figures = Record<string, number>;
 
 async function run(directory: string, signal: AbortSignal): Promise<void> {
-  const overrides = () => ["min.insync.replicas=1", "log.retention.check.interval.ms=5000"];
-  const options = { directory, signal, overrides, nodeCount: 1, basePort: undefined };
-  const cluster = await Cluster.prepare({ ...options, chronik: findChronik(undefined) });
-  const endpoint = cluster.address(NODE);
+  const settings = () => ["log.retention.check.interval.ms=5000"];
+  const cluster = await startChronikCluster({ directory, nodeCount: 1, settings, signal });
   const create = (topic: string, numPartitions: number, configs: object = {}) => {
     const configEntries = Object.entries(configs).map(([name, value]) => ({ name, value: `${value}` }));
     const topics = [{ topic, numPartitions, replicationFactor: 1, configEntries }];
-    const where = { broker: cluster.bootstrapServers[0]!, directory, signal, timeoutMs: READY_MS_MAX };
-    return untilServing({ name: "Chronik", stop: () => cluster.stop() }, { ...where, topics });
+    return createTopics(cluster.bootstrapServers[0]!, topics, signal);
   };
-  const sockets: Socket[] = [];
   const table: Record<string, Figures> = {};
   try {
-    await cluster.start();
     await create("busy", 1, BUSY_CONFIGS);
-    table["1 partition"] = { ...(await underLoad(cluster, endpoint)), ...(await restarts(cluster)) };
-    await create("quiet", Number(values.partitions));
-    await writeToEach(endpoint, "quiet", Number(values.partitions));
-    table[`${values.partitions} more`] = { ...(await underLoad(cluster, endpoint)), ...(await restarts(cluster)) };
-    while (sockets.length < Number(values.connections)) {
-      sockets.push(connect(endpoint));
-      await once(sockets.at(-1)!, "connect");
-    }
-    table[`and ${values.connections} connections`] = await underLoad(cluster, endpoint);
+    table["1 partition"] = { ...(await afterLoad(cluster)), ...(await restarts(cluster)) };
+    await create("quiet", partitionCount);
+    const partitions = Array.from({ length: partitionCount }, (_, index) => index);
+    await requireAccepted(cluster.address(NODE), prebuiltRequest("quiet", { partitions, batchBytes: 1000 }));
+    table[`${partitionCount} more`] = { ...(await afterLoad(cluster)), ...(await restarts(cluster)) };
   } finally {
-    for (const socket of sockets) socket.destroy();
     await cluster.killAll();
   }
-  if (values.json) return console.log(JSON.stringify({ environment: ENVIRONMENT, ...table }));
   console.log(ENVIRONMENT_TEXT);
   console.table(table);
 }
 
-async function writeToEach(endpoint: Endpoint, topic: string, partitionCount: number): Promise<void> {
-  const partitions = Array.from({ length: partitionCount }, (_, index) => index);
-  const request = prebuiltRequest(topic, { partitions, batchBytes: 1000 });
-  await requireAccepted(endpoint, request);
-}
-
-async function underLoad(cluster: Cluster, endpoint: Endpoint): Promise<Figures> {
-  const send = (batchBytes: number) => {
-    return sendPrebuilt(endpoint, prebuiltRequest("busy", { partitions: [0], batchBytes }), seconds);
-  };
-  // Warm-up: the JIT compiles the hot paths, and the node starts to checkpoint earlier writes.
-  await send(1000);
-  await send(LARGE_BATCH_BYTES);
-  const calmS = await untilCalm(cluster);
-  const small = await send(1000);
-  const large = await send(LARGE_BATCH_BYTES);
-  await untilCalm(cluster);
-  const idle = await cpuShare(cluster, seconds);
+async function afterLoad(cluster: Cluster): Promise<Figures> {
+  for (const batchBytes of [1000, LARGE_BATCH_BYTES]) {
+    await sendPrebuilt(cluster.address(NODE), prebuiltRequest("busy", { partitions: [0], batchBytes }), seconds);
+  }
   return {
-    "busy afterwards, s": calmS,
-    "1 KB batches, MB/s": Math.round(small / 1e5) / 10,
-    "10 MB batches, MB/s": Math.round(large / 1e6),
-    "idle, % of a core": Math.round(idle * 1000) / 10,
+    "busy afterwards, s": await untilCalm(cluster),
+    "idle, % of a core": Math.round((await cpuShare(cluster, seconds)) * 1000) / 10,
     "memory, MB": Math.round(cluster.usage(NODE)!.residentBytes / 1e6),
   };
 }
@@ -140,4 +103,4 @@ async function restarts(cluster: Cluster): Promise<Figures> {
   return { "start after kill -9, s": afterKill, "after a stop, s": await startS() };
 }
 
-await inTempDir({ name: "bench", keep: values.keep }, run);
+await inTempDir({ name: "bench" }, run);

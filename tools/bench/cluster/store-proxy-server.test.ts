@@ -28,17 +28,13 @@ async function setUp(behavior: ProxyBehavior) {
 const download = async (url: string) => Buffer.from(await (await fetch(url)).arrayBuffer());
 const failWith = (fault: Fault): ProxyBehavior => ({ nextFault: () => fault });
 
-it("forwards requests, and counts them by kind and bytes", async () => {
+it("forwards requests, and counts them and their bytes", async () => {
   const { url, counts } = await setUp({ latencyMs: 1 });
   expect((await download(`${url}/key`)).equals(BODY)).toBe(true);
-  await download(`${url}/?list-type=2`);
   await fetch(`${url}/key`, { method: "PUT", body: BODY });
-  await fetch(`${url}/copy`, { method: "PUT", headers: { "x-amz-copy-source": "key" } });
   expect(counts).toEqual({
-    requests: 4,
-    requestsByKind: { GET: 1, LIST: 1, PUT: 1, COPY: 1 },
-    faults: 0,
-    downloadedBytes: 2 * BODY.length,
+    requests: 2,
+    downloadedBytes: BODY.length,
     uploadedBytes: BODY.length,
     discardedBytes: 0,
   });
@@ -48,9 +44,9 @@ it.each([
   ["slowDown", 503, "SlowDown"],
   ["internalError", 500, "InternalError"],
 ] as const)("responds to %s with an S3 error", async (fault, status, code) => {
-  const { url, counts, executed } = await setUp(failWith(fault));
+  const { url, executed } = await setUp(failWith(fault));
   const response = await fetch(url, { method: "PUT", body: BODY });
-  expect([response.status, counts.faults, executed]).toEqual([status, 1, []]);
+  expect([response.status, executed]).toEqual([status, []]);
   expect(await response.text()).toContain(`<Code>${code}</Code>`);
 });
 

@@ -27,9 +27,6 @@ export interface ProxyBehavior {
 export interface ProxyCounts {
   /** All requests, including failed ones. */
   requests: number;
-  /** The same by HTTP method, except that LIST and COPY are separate from GET and PUT. */
-  readonly requestsByKind: Record<string, number>;
-  faults: number;
   /** Bytes of forwarded response bodies, including incomplete ones. */
   downloadedBytes: number;
   /** Bytes of forwarded request bodies, including incomplete ones. */
@@ -41,14 +38,7 @@ export interface ProxyCounts {
 export function createProxyServer(target: string, behavior: ProxyBehavior): { server: Server; counts: ProxyCounts } {
   const { latencyMs = 0, storedBytesMax = Number.POSITIVE_INFINITY, bytesPerS, nextFault } = behavior;
   const [uplink, downlink] = [createLink(bytesPerS), createLink(bytesPerS)];
-  const counts: ProxyCounts = {
-    requests: 0,
-    requestsByKind: {},
-    faults: 0,
-    downloadedBytes: 0,
-    uploadedBytes: 0,
-    discardedBytes: 0,
-  };
+  const counts: ProxyCounts = { requests: 0, downloadedBytes: 0, uploadedBytes: 0, discardedBytes: 0 };
 
   const forward = (incoming: IncomingMessage, outgoing: ServerResponse, resetsInBody: boolean) => {
     const { url, method, headers } = incoming;
@@ -94,7 +84,6 @@ export function createProxyServer(target: string, behavior: ProxyBehavior): { se
     if (incoming.socket.destroyed) return;
     if (bodyBytesOf(incoming) > storedBytesMax) return discard(incoming, outgoing);
     const fault = nextFault?.();
-    if (fault !== undefined) counts.faults++;
     if (fault === "slowDown") reject(incoming, outgoing, 503, "SlowDown");
     else if (fault === "internalError") reject(incoming, outgoing, 500, "InternalError");
     else if (fault === "reset") incoming.socket.resetAndDestroy();
@@ -102,9 +91,7 @@ export function createProxyServer(target: string, behavior: ProxyBehavior): { se
   };
 
   const server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS, requestTimeout: 0 }, (incoming, outgoing) => {
-    const kind = kindOf(incoming);
     counts.requests++;
-    counts.requestsByKind[kind] = (counts.requestsByKind[kind] ?? 0) + 1;
     if (latencyMs === 0) handle(incoming, outgoing);
     else setTimeout(handle, latencyMs, incoming, outgoing);
   });
@@ -148,9 +135,4 @@ function reject(incoming: IncomingMessage, outgoing: ServerResponse, status: num
 /** Returns 0 for a chunked body, whose size is unknown. */
 function bodyBytesOf({ headers }: IncomingMessage): number {
   return Number(headers["content-length"] ?? 0);
-}
-
-function kindOf({ method, url, headers }: IncomingMessage): string {
-  if (headers["x-amz-copy-source"] !== undefined) return "COPY";
-  return /[?&]list-type=/.test(url!) ? "LIST" : method!;
 }

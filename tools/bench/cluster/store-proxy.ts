@@ -25,8 +25,8 @@ export type ProxyMode =
 
 export interface StoreProxy {
   readonly endpoint: string;
-  /** Returns the totals since the start, with the CPU time of the proxy. */
-  counts(): Promise<ProxyCounts & { readonly cpuMs: number }>;
+  /** Returns the totals since the start. */
+  counts(): Promise<ProxyCounts>;
   stop(): void;
 }
 
@@ -64,12 +64,8 @@ async function serve(target: string, mode: ProxyMode): Promise<void> {
   const { server, counts } = createProxyServer(target, behaviorOf(mode));
   await once(server.listen(0, "127.0.0.1"), "listening");
   if (mode.kind === "discard") lowerPriority();
-  const startUsage = process.cpuUsage();
   process.on("disconnect", () => process.exit());
-  process.on("message", () => {
-    const { user, system } = process.cpuUsage(startUsage);
-    process.send!({ ...counts, cpuMs: (user + system) / 1000 });
-  });
+  process.on("message", () => process.send!(counts));
   process.send!(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
 }
 

@@ -1,15 +1,12 @@
 import { BrokerNode } from "@chronik/broker";
-import { metadata } from "@chronik/kafka-protocol";
 import { loadConfig } from "../../../apps/server/src/config/load.ts";
 import { ChronikNode } from "../../../apps/server/src/node/chronik-node.ts";
 import { BenchClient } from "./bench-client.ts";
 
-export const TOPIC = "bench";
-
 const ignore = () => {};
 const LOGGER = { debug: ignore, info: ignore, warn: console.error, error: console.error };
 
-/** A single-node cluster with a one-partition topic. */
+/** A single-node cluster in this process. */
 export class BenchNode {
   readonly #node: ChronikNode;
   readonly #broker: BrokerNode;
@@ -39,9 +36,7 @@ export class BenchNode {
       },
     });
     await node.start();
-    const started = new BenchNode(node, broker!);
-    await started.#createTopic();
-    return started;
+    return new BenchNode(node, broker!);
   }
 
   connect(): BenchClient {
@@ -50,14 +45,5 @@ export class BenchNode {
 
   stop(): Promise<void> {
     return this.#node.stop();
-  }
-
-  async #createTopic(): Promise<void> {
-    const client = this.connect();
-    const body = { topics: [{ name: TOPIC }], allowAutoTopicCreation: true };
-    for (let leader = -1; leader !== 1;) {
-      const response = await client.request(metadata, 9, body);
-      leader = response.topics[0]?.partitions[0]?.leaderId ?? -1;
-    }
   }
 }

@@ -30,4 +30,4 @@ const readyMs = performance.now() - startMs;
 await sendRecord(node.port);
 const times: EmbeddedStart = { readyMs, recordMs: performance.now() - startMs };
 await node.close();
-process.send?.(times, () => process.disconnect?.());
+console.log(JSON.stringify(times));

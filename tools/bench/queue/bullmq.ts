@@ -12,16 +12,17 @@ const BULLMQ_VERSION = "6.9.0";
 const PACKAGES = [`bullmq@${BULLMQ_VERSION}`, "ioredis@6.2.0"];
 /** BullMQ is installed here on demand, so that it is not a dependency of the workspace. */
 const INSTALLED = fileURLToPath(new URL("../../../node_modules/.cache/bench-bullmq", import.meta.url));
+const REDIS = "redis-server";
 const QUEUE = "jobs";
 const HOST = "127.0.0.1";
 
-/** Returns the version of the program, or undefined if it cannot be run. */
-export function redisVersion(program: string): string | undefined {
-  return /v=(\S+)/.exec(spawnSync(program, ["--version"], { encoding: "utf8" }).stdout ?? "")?.[1];
+/** Returns the version of Redis, or undefined if it is not on the PATH. */
+export function redisVersion(): string | undefined {
+  return /v=(\S+)/.exec(spawnSync(REDIS, ["--version"], { encoding: "utf8" }).stdout ?? "")?.[1];
 }
 
 /** Redis syncs every write before acknowledging it, and takes no snapshots besides rewriting its log. */
-export async function prepareBullMq(program: string, directory: string): Promise<System> {
+export async function prepareBullMq(directory: string): Promise<System> {
   const load = installBullMq();
   const port = await findFreePorts(1);
   const settings = { port, bind: HOST, dir: directory, appendonly: "yes", appendfsync: "always", save: "" };
@@ -29,9 +30,9 @@ export async function prepareBullMq(program: string, directory: string): Promise
   mkdirSync(directory);
   let redis: ChildProcess | undefined;
   return {
-    name: `BullMQ ${BULLMQ_VERSION}, Redis ${redisVersion(program)}`,
+    name: `BullMQ ${BULLMQ_VERSION}, Redis ${redisVersion()}`,
     start() {
-      redis = spawn(program, args, { stdio: ["ignore", "pipe", "inherit"] });
+      redis = spawn(REDIS, args, { stdio: ["ignore", "pipe", "inherit"] });
       return untilReady(redis, join(directory, "redis.log"));
     },
     async kill() {
@@ -78,7 +79,7 @@ function connect(load: NodeJS.Require, port: number): QueueClient {
     add: (data, delay) => queue.add("job", data, delay === undefined ? {} : { delay }),
     addBulk: (jobs) => queue.addBulk(jobs.map(({ data, delay }) => ({ name: "job", data, opts: { delay } }))),
     countDelayed: () => queue.getDelayedCount(),
-    seekDelayed: async (position) => (limit) => queue.getDelayed(position, position + limit - 1),
+    listDelayed: (limit) => queue.getDelayed(0, limit - 1),
     hasJob: async (id) => (await queue.getJob(id)) !== undefined,
     async startWorker({ concurrency, handle, onCompleted, onError }) {
       const worker = new Worker(QUEUE, async (job: { data: JobData }) => handle(job.data), { connection, concurrency });

@@ -10,35 +10,32 @@ const BULK_JOBS = 1000;
 /** Lets the previous job's completion finish, so that each job finds an idle system. */
 const LATENCY_PAUSE_MS = 5;
 const LOAD_MS_MAX = 30 * 60_000;
-
-export interface Load {
-  readonly concurrency: number;
-  readonly padding: string;
-  readonly signal: AbortSignal;
-}
+/** Slots of the worker, and concurrent calls of `add`. */
+export const CONCURRENCY = 100;
+export const JOB_BYTES = 100;
+const PADDING = "x".repeat(JOB_BYTES);
 
 /** Times one worker while as many callers as it has slots add jobs, from the first `add` to the last completion. */
-export function measureJobsPerSecond(client: QueueClient, count: number, load: Load): Promise<number> {
-  const { concurrency, padding } = load;
-  return withWorker(client, load, async ({ completions }) => {
+export function measureJobsPerSecond(client: QueueClient, count: number, signal: AbortSignal): Promise<number> {
+  return withWorker(client, signal, async ({ completions }) => {
     const startMs = performance.now();
     let added = 0;
     const addJobs = async () => {
-      while (added < count) await client.add({ number: added++, padding });
+      while (added < count) await client.add({ number: added++, padding: PADDING });
     };
-    await Promise.all([completions(count), ...Array.from({ length: concurrency }, addJobs)]);
+    await Promise.all([completions(count), ...Array.from({ length: CONCURRENCY }, addJobs)]);
     return (1000 * count) / (performance.now() - startMs);
   });
 }
 
 /** Returns the median time from the call of `add` to the call of the handler, with one job at a time. */
-export function measureLatencyMs(client: QueueClient, count: number, load: Load): Promise<number> {
-  return withWorker(client, load, async ({ completions, handledAtMs }) => {
+export function measureLatencyMs(client: QueueClient, count: number, signal: AbortSignal): Promise<number> {
+  return withWorker(client, signal, async ({ completions, handledAtMs }) => {
     const latencies: number[] = [];
     for (let number = 0; number < count; number++) {
       await sleep(LATENCY_PAUSE_MS);
       const startMs = performance.now();
-      await Promise.all([completions(1), client.add({ number, padding: load.padding })]);
+      await Promise.all([completions(1), client.add({ number, padding: PADDING })]);
       latencies.push(handledAtMs() - startMs);
     }
     return median(latencies);
@@ -46,13 +43,13 @@ export function measureLatencyMs(client: QueueClient, count: number, load: Load)
 }
 
 /** Adds jobs that are due in one to two days, in random order. Returns the id of one job of each bulk. */
-export async function addDelayedJobs(client: QueueClient, count: number, { padding, signal }: Load): Promise<string[]> {
+export async function addDelayedJobs(client: QueueClient, count: number, signal: AbortSignal): Promise<string[]> {
   const ids: string[] = [];
   for (let first = 0; first < count; first += BULK_JOBS) {
     signal.throwIfAborted();
     const length = Math.min(BULK_JOBS, count - first);
     const jobs = Array.from({ length }, (_, index) => ({
-      data: { number: first + index, padding },
+      data: { number: first + index, padding: PADDING },
       delay: DAY_MS + randomInt(DAY_MS),
     }));
     ids.push((await client.addBulk(jobs))[randomInt(length)]!.id);
@@ -64,14 +61,13 @@ export async function addDelayedJobs(client: QueueClient, count: number, { paddi
 export async function measureRestart(
   system: System,
   delayedCount: number,
-  { padding }: Load,
 ): Promise<{ readyMs: number; schedulingMs: number }> {
   await system.kill();
   const startMs = performance.now();
   await system.start();
   const readyMs = performance.now() - startMs;
   return withClient(system, async (client) => {
-    await client.add({ number: delayedCount, padding }, DAY_MS);
+    await client.add({ number: delayedCount, padding: PADDING }, DAY_MS);
     const schedulingMs = performance.now() - startMs;
     const kept = await client.countDelayed();
     if (kept !== delayedCount + 1) throw new Error(`${system.name} has ${kept} of ${delayedCount + 1} delayed jobs`);
@@ -100,7 +96,7 @@ interface Observer {
 
 async function withWorker<Result>(
   client: QueueClient,
-  { concurrency, padding, signal }: Load,
+  signal: AbortSignal,
   measure: (observer: Observer) => Promise<Result>,
 ): Promise<Result> {
   const failed = new AbortController();
@@ -111,7 +107,7 @@ async function withWorker<Result>(
       awaited = { left, resolve };
     });
   const worker = await client.startWorker({
-    concurrency,
+    concurrency: CONCURRENCY,
     handle: () => {
       handledAtMs = performance.now();
     },
@@ -122,7 +118,7 @@ async function withWorker<Result>(
   });
   const run = async () => {
     // A worker that is ready may not be fetching yet.
-    await Promise.all([completions(1), client.add({ number: -1, padding })]);
+    await Promise.all([completions(1), client.add({ number: -1, padding: PADDING })]);
     return measure({ completions, handledAtMs: () => handledAtMs });
   };
   try {

@@ -6,17 +6,16 @@
  * Both servers run throughout, and take turns.
  */
 
-import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
-import { OUTPUT_FLAGS } from "../shared/flags.ts";
-import { ENVIRONMENT, ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";
+import { ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";
 import { takeTurns } from "../shared/turns.ts";
 import { prepareBullMq, redisVersion } from "./bullmq.ts";
 import { prepareChronik } from "./chronik.ts";
 import {
   addDelayedJobs,
-  type Load,
+  CONCURRENCY,
+  JOB_BYTES,
   measureJobsPerSecond,
   measureLatencyMs,
   measureRestart,
@@ -29,51 +28,33 @@ const HELP = `npm run bench -- queue [options]
 
 Compare @chronik/queue on one node with BullMQ on Redis with appendfsync always: jobs per second, latency, the cost of
 many delayed jobs, and the time to list and find them. Each server is a process; the producer and the worker share
-another. BullMQ is installed on demand.
+another. Needs redis-server on the PATH. BullMQ is installed on demand.
 
-  --redis-server <path>  The Redis program (default: redis-server on the PATH)
-  --jobs <n>             Jobs per turn (default 50000)
-  --concurrency <n>      Slots of the worker, and concurrent calls of add() (default 100)
-  --latency-jobs <n>     Jobs per turn that are added one at a time (default 500)
-  --delayed <n>          Jobs that are delayed by one to two days (default 1000000)
-  --job-bytes <n>        Padding in a job's data (default 100)
-  --rounds <n>           Measured turns per system, after one to warm up (default 3)
-  --directory <dir>      Parent of the data directories, which decides the disk (default: the temporary directory)
-  --keep                 Keep data and logs (always kept after an error)
-  --json                 Print one JSON document instead of the table`;
+  --jobs <n>     Jobs per turn (default 50000)
+  --delayed <n>  Jobs that are delayed by one to two days (default 1000000)
+  --rounds <n>   Measured turns per system, after one to warm up (default 3)`;
 
 const { values } = parseFlags(HELP, {
   options: {
-    "redis-server": { type: "string", default: "redis-server" },
     jobs: { type: "string", default: "50000" },
-    concurrency: { type: "string", default: "100" },
-    "latency-jobs": { type: "string", default: "500" },
     delayed: { type: "string", default: "1000000" },
-    "job-bytes": { type: "string", default: "100" },
     rounds: { type: "string", default: "3" },
-    directory: { type: "string", default: tmpdir() },
-    keep: { type: "boolean", default: false },
-    ...OUTPUT_FLAGS,
   },
 });
 
 const jobs = positiveInteger("jobs", values.jobs);
-const concurrency = positiveInteger("concurrency", values.concurrency);
-const latencyJobs = positiveInteger("latency-jobs", values["latency-jobs"]);
 const delayed = positiveInteger("delayed", values.delayed);
-const jobBytes = positiveInteger("job-bytes", values["job-bytes"]);
 const rounds = positiveInteger("rounds", values.rounds);
-const redis = values["redis-server"];
 
-const TARGETS = { jobsPerSecondRatio: 3, memoryGrowthBytes: 100e6, readMs: 100 };
+/** Jobs per turn that are added one at a time. */
+const LATENCY_JOBS = 500;
 
 interface Figures {
   readonly name: string;
   readonly jobsPerSecond: number;
   readonly latencyMs: number;
   /** The following are measured with the delayed jobs. */
-  readonly delayedPerSecond: number;
-  readonly throughputRatio: number;
+  readonly loadedJobsPerSecond: number;
   readonly memoryGrowthBytes: number;
   readonly reads: ReadTimes;
   readonly readyMs: number;
@@ -81,39 +62,28 @@ interface Figures {
 }
 
 async function run(directory: string, signal: AbortSignal): Promise<void> {
-  const load = { concurrency, padding: "x".repeat(jobBytes), signal };
-  const systems = [
-    await prepareChronik(join(directory, "chronik")),
-    await prepareBullMq(redis, join(directory, "redis")),
-  ];
+  const systems = [await prepareChronik(join(directory, "chronik")), await prepareBullMq(join(directory, "redis"))];
   try {
     for (const system of systems) {
       await system.start();
       await withClient(system, (client) => client.setup());
     }
-    const summary = await measure(systems, load);
-    const sizes = { jobs, concurrency, latencyJobs, delayed, jobBytes, rounds };
-    if (values.json)
-      console.log(JSON.stringify({ environment: ENVIRONMENT, load: loadavg(), sizes, targets: TARGETS, summary }));
-    else console.log(`${formatTable(summary)}\n${formatTargets(summary[0]!, summary[1]!)}`);
+    console.log(formatTable(await measure(systems, signal)));
   } finally {
     await Promise.all(systems.map((system) => system.kill()));
   }
 }
 
-async function measure(systems: readonly System[], load: Load): Promise<Figures[]> {
-  const throughput = (system: System) => withClient(system, (client) => measureJobsPerSecond(client, jobs, load));
-  const latency = (system: System) => withClient(system, (client) => measureLatencyMs(client, latencyJobs, load));
+async function measure(systems: readonly System[], signal: AbortSignal): Promise<Figures[]> {
+  const throughput = (system: System) => withClient(system, (client) => measureJobsPerSecond(client, jobs, signal));
+  const latency = (system: System) => withClient(system, (client) => measureLatencyMs(client, LATENCY_JOBS, signal));
   const latencies = await takeTurns(systems, { rounds, unit: "ms from add() to the handler" }, latency);
   const rates = await takeTurns(systems, { rounds, unit: "jobs/s" }, throughput);
   const bytesBefore = systems.map((system) => system.residentBytes());
-  const fillRates: number[] = [];
   const reads: ReadTimes[] = [];
   for (const system of systems) {
     console.error(`${system.name}: adding ${formatInteger(delayed)} delayed jobs`);
-    const startMs = performance.now();
-    const ids = await withClient(system, (client) => addDelayedJobs(client, delayed, load));
-    fillRates.push((1000 * delayed) / (performance.now() - startMs));
+    const ids = await withClient(system, (client) => addDelayedJobs(client, delayed, signal));
     console.error(`${system.name}: reading delayed jobs`);
     reads.push(await withClient(system, (client) => measureReads(client, delayed, ids)));
   }
@@ -124,12 +94,11 @@ async function measure(systems: readonly System[], load: Load): Promise<Figures[
       name: system.name,
       jobsPerSecond: rates[index]!,
       latencyMs: latencies[index]!,
-      delayedPerSecond: fillRates[index]!,
-      throughputRatio: loadedRates[index]! / rates[index]!,
+      loadedJobsPerSecond: loadedRates[index]!,
       // Both readings follow the same load of immediate jobs.
       memoryGrowthBytes: system.residentBytes() - bytesBefore[index]!,
       reads: reads[index]!,
-      ...(await measureRestart(system, delayed, load)),
+      ...(await measureRestart(system, delayed)),
     });
   }
   return figures;
@@ -140,16 +109,14 @@ function formatTable(summary: readonly Figures[]): string {
   const readRow = (label: string, name: keyof ReadTimes) =>
     row(label, ({ reads }) => `${reads[name].medianMs.toFixed(1)} ms (slowest ${reads[name].slowestMs.toFixed(1)})`);
   return [
-    `Jobs of about ${jobBytes} B, concurrency ${concurrency}; ${ENVIRONMENT_TEXT}`,
+    `Jobs of about ${JOB_BYTES} B, concurrency ${CONCURRENCY}; ${ENVIRONMENT_TEXT}`,
     row("", ({ name }) => name),
     row("jobs per second", ({ jobsPerSecond }) => formatInteger(jobsPerSecond)),
     row("median latency from add() to the handler", ({ latencyMs }) => `${latencyMs.toFixed(2)} ms`),
     `With ${formatInteger(delayed)} jobs delayed by one to two days, in random order:`,
-    row("  delayed jobs added per second", ({ delayedPerSecond }) => formatInteger(delayedPerSecond)),
-    row("  throughput of immediate jobs", ({ throughputRatio }) => `${Math.round(100 * throughputRatio)}%`),
+    row("  immediate jobs per second", ({ loadedJobsPerSecond }) => formatInteger(loadedJobsPerSecond)),
     row("  growth of the server's resident memory", (each) => `${formatInteger(each.memoryGrowthBytes / 1e6)} MB`),
     readRow(`  first page of ${PAGE_JOBS} jobs`, "firstPage"),
-    readRow("  the page after 90% of the jobs", "deepPage"),
     readRow("  lookup of a job by id", "hit"),
     readRow("  lookup of an unknown id", "miss"),
     row("  restart after SIGKILL until ready", ({ readyMs }) => `${formatInteger(readyMs)} ms`),
@@ -157,29 +124,7 @@ function formatTable(summary: readonly Figures[]): string {
   ].join("\n");
 }
 
-function formatTargets(chronik: Figures, bullMq: Figures): string {
-  const ratio = chronik.jobsPerSecond / bullMq.jobsPerSecond;
-  const growthBytes = chronik.memoryGrowthBytes;
-  const readMs = Math.max(...Object.values(chronik.reads).map(({ slowestMs }) => slowestMs));
-  const row = (label: string, value: string, isMet: boolean) =>
-    formatRow([label, value, isMet ? "met" : "MISSED"], 46, 28);
-  return [
-    "Chronik's targets:",
-    row(
-      `  at least ${TARGETS.jobsPerSecondRatio} times BullMQ's jobs per second`,
-      `${ratio.toFixed(2)} times`,
-      ratio >= TARGETS.jobsPerSecondRatio,
-    ),
-    row(
-      `  memory growth under ${TARGETS.memoryGrowthBytes / 1e6} MB`,
-      `${formatInteger(growthBytes / 1e6)} MB`,
-      growthBytes < TARGETS.memoryGrowthBytes,
-    ),
-    row(`  slowest page or lookup under ${TARGETS.readMs} ms`, `${readMs.toFixed(1)} ms`, readMs < TARGETS.readMs),
-  ].join("\n");
+if (redisVersion() === undefined) {
+  exitWithUsageError("cannot run redis-server; install Redis (apt install redis-server)");
 }
-
-if (redisVersion(redis) === undefined) {
-  exitWithUsageError(`cannot run ${redis}; install Redis (apt install redis-server), or pass --redis-server <path>`);
-}
-await inTempDir({ name: "bench", parent: values.directory, keep: values.keep }, run);
+await inTempDir({ name: "bench" }, run);

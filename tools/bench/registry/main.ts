@@ -4,14 +4,12 @@
  * `npm run bench -- registry --confluent http://127.0.0.1:8081 --confluent-pid 1234`
  */
 
-import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { findFreePorts } from "../../../packages/chaos-cli/src/free-ports.ts";
 import { readProcessUsage } from "../../../packages/chaos-cli/src/process-usage.ts";
 import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
-import { startChronikNode } from "../cluster/chronik-node.ts";
-import { OUTPUT_FLAGS } from "../shared/flags.ts";
-import { ENVIRONMENT, ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";
+import { startChronikNode } from "../../servers/chronik.ts";
+import { ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";
 import { takeTurns } from "../shared/turns.ts";
 import { measureLookups, registerSubjects } from "./loads.ts";
 
@@ -26,10 +24,7 @@ their lookups by id and their resident memory. Chronik's memory includes its bro
                          registries with a broker, and both without
   --subjects <n>         Subjects, each with its own Avro schema of 20 fields (default 10000)
   --seconds <n>          Duration of a turn (default 10)
-  --rounds <n>           Measured turns per registry and load, after one to warm up (default 3)
-  --directory <dir>      Parent of the data directory (default: the temporary directory)
-  --keep                 Keep data and logs (always kept after an error)
-  --json                 Print one JSON document instead of the table`;
+  --rounds <n>           Measured turns per registry and load, after one to warm up (default 3)`;
 
 const CONNECTIONS = 16;
 
@@ -41,9 +36,6 @@ const { values } = parseFlags(HELP, {
     subjects: { type: "string", default: "10000" },
     seconds: { type: "string", default: "10" },
     rounds: { type: "string", default: "3" },
-    directory: { type: "string", default: tmpdir() },
-    keep: { type: "boolean", default: false },
-    ...OUTPUT_FLAGS,
   },
 });
 const confluentUrl = values.confluent ?? exitWithUsageError("--confluent is required");
@@ -96,9 +88,6 @@ async function measure(registries: readonly Registry[], signal: AbortSignal): Pr
     residentBytes: readProcessUsage(pid)?.residentBytes ?? Number.NaN,
   }));
   const brokerBytes = brokerPid === null ? undefined : (readProcessUsage(brokerPid)?.residentBytes ?? Number.NaN);
-  const sizes = { subjects, seconds, rounds };
-  if (values.json)
-    return console.log(JSON.stringify({ environment: ENVIRONMENT, load: loadavg(), sizes, summary, brokerBytes }));
   const row = (label: string, figure: (each: (typeof summary)[number]) => number): string => {
     const [ours, theirs] = summary.map(figure) as [number, number];
     return formatRow([label, formatInteger(ours), formatInteger(theirs), (ours / theirs).toFixed(2)], 44, 12);
@@ -115,4 +104,4 @@ async function measure(registries: readonly Registry[], signal: AbortSignal): Pr
   console.log(row("  both without a broker", (each) => ownBytes(each) / 1e6));
 }
 
-await inTempDir({ name: "bench", parent: values.directory, keep: values.keep }, run);
+await inTempDir({ name: "bench" }, run);

@@ -1,10 +1,8 @@
 /** Formatting of benchmark results. */
 import { cpus } from "node:os";
 
-/** The `environment` field of JSON output. */
-export const ENVIRONMENT = { node: process.version, cpu: cpus()[0]?.model ?? "unknown", cores: cpus().length };
-/** The same for the heading of a table. */
-export const ENVIRONMENT_TEXT = `Node ${ENVIRONMENT.node}, ${ENVIRONMENT.cores} × ${ENVIRONMENT.cpu}`;
+/** For the heading of a table. */
+export const ENVIRONMENT_TEXT = `Node ${process.version}, ${cpus().length} × ${cpus()[0]?.model ?? "unknown"}`;
 
 /** Rounds to one decimal below 20, and to an integer above. */
 export function formatNumber(value: number): string {

@@ -6,17 +6,24 @@ export function inTurnOrder<System>(systems: readonly System[], round: number): 
   return round % 2 === 0 ? systems : systems.toReversed();
 }
 
-/** Returns each system's median, after one round to warm up. */
+interface Schedule {
+  readonly rounds: number;
+  /** Unmeasured rounds before those. Default 1. */
+  readonly warmUps?: number;
+  readonly unit: string;
+}
+
+/** Returns each system's median. */
 export async function takeTurns<System extends { readonly name: string }>(
   systems: readonly System[],
-  { rounds, unit }: { readonly rounds: number; readonly unit: string },
+  { rounds, warmUps = 1, unit }: Schedule,
   turn: (system: System) => Promise<number>,
 ): Promise<number[]> {
   const results = new Map(systems.map((system) => [system, [] as number[]]));
-  for (let round = 0; round <= rounds; round++) {
+  for (let round = 1 - warmUps; round <= rounds; round++) {
     for (const system of inTurnOrder(systems, round)) {
       const result = await turn(system);
-      console.error(`${round === 0 ? "warm-up" : `round ${round}`}, ${system.name}: ${formatNumber(result)} ${unit}`);
+      console.error(`${round > 0 ? `round ${round}` : "warm-up"}, ${system.name}: ${formatNumber(result)} ${unit}`);
       if (round > 0) results.get(system)!.push(result);
     }
   }

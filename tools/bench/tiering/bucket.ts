@@ -1,7 +1,7 @@
 /** Lists and downloads objects with curl, without any knowledge of the backup's layout. */
 import { type ExecFileException, execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { BUCKET, type Store } from "./store.ts";
+import { BUCKET, type Store } from "../cluster/store.ts";
 
 export const PARALLEL_DOWNLOADS = 8;
 const ATTEMPTS_MAX = 5;

@@ -5,10 +5,6 @@ export interface CaseOptions {
   readonly megabytes: number | undefined;
   /** Measured rounds of a comparison. */
   readonly rounds: number;
-  readonly trickleRounds: number;
-  readonly diskMegabytes: number;
-  /** A directory on a file system of at most `diskMegabytes`. */
-  readonly disk: string | undefined;
 }
 
 export interface CaseContext {

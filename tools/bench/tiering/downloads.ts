@@ -7,7 +7,7 @@ import { within } from "../../../packages/chaos-cli/src/wait-for.ts";
 import { RECORD_BYTES } from "../cluster/kafka/prebuilt.ts";
 import { formatMegabytes, formatNumber } from "../shared/output.ts";
 import type { CaseContext } from "./case.ts";
-import { restartNode, withStore } from "./store.ts";
+import { restartNode, startCaseStore } from "./store.ts";
 import { bytesOf, recordCountOf, type Topic, writeTieredTopic } from "./topics.ts";
 
 const PARTITIONS = 64;
@@ -30,57 +30,48 @@ interface ReplayOptions {
   readonly onBatch?: () => void;
 }
 
-export function downloads(context: CaseContext): Promise<void> {
+export async function downloads(context: CaseContext): Promise<void> {
   const { options, signal, report } = context;
-  return withStore(context, async ({ proxy, startNode }) => {
-    const node = await startNode("downloads");
-    const size = { partitions: PARTITIONS, megabytes: options.megabytes ?? DEFAULT_MEGABYTES };
-    const slowTopic = await writeTieredTopic(node, { name: "slow", ...size }, signal);
-    const fastTopic = await writeTieredTopic(node, { name: "fast", ...size }, signal);
-    const slow = (onBatch = () => {}) => replay(node, slowTopic, { recordsPerS: SLOW_RECORDS_PER_S, onBatch }, signal);
-    const fast = () => replay(node, fastTopic, {}, signal);
+  await using store = await startCaseStore(context);
+  const node = await store.startNode("downloads");
+  const size = { partitions: PARTITIONS, megabytes: options.megabytes ?? DEFAULT_MEGABYTES };
+  const slowTopic = await writeTieredTopic(node, { name: "slow", ...size }, signal);
+  const fastTopic = await writeTieredTopic(node, { name: "fast", ...size }, signal);
+  const slow = (onBatch = () => {}) => replay(node, slowTopic, { recordsPerS: SLOW_RECORDS_PER_S, onBatch }, signal);
+  const fast = () => replay(node, fastTopic, {}, signal);
 
-    const measure = async (consumers: string, run: () => Promise<Replay[]>) => {
-      await restartNode(node, [slowTopic, fastTopic]);
-      const before = await proxy.counts();
-      const replays = await run();
-      const after = await proxy.counts();
-      const downloaded = after.downloadedBytes - before.downloadedBytes;
-      const consumed = replays.reduce((sum, { bytes }) => sum + bytes, 0);
-      const requests = (after.requestsByKind.GET ?? 0) - (before.requestsByKind.GET ?? 0);
-      const rates = replays.map(({ megabytesPerS }) => formatNumber(megabytesPerS)).join(" and ");
-      const download = `${formatMegabytes(downloaded)} in ${requests} GETs`;
-      report({
-        measure: `bytes downloaded per byte consumed, ${consumers}`,
-        value: downloaded / consumed,
-        unit: "",
-        target: { atMost: 1.3 },
-        figures: `${download} for ${formatMegabytes(consumed)}, at ${rates} MB/s`,
-      });
-      return replays;
-    };
-
-    await measure("slow consumer", async () => [await slow()]);
-    const [alone] = await measure("fast consumer", async () => [await fast()]);
-    const [, together] = await measure("slow and fast consumer", async () => {
-      // The fast consumer starts when the slow one is already using the cache.
-      let slowReplay!: Promise<Replay>;
-      await new Promise<unknown>((resolve, reject) => {
-        slowReplay = slow(() => resolve(undefined));
-        slowReplay.catch(reject);
-      });
-      const replays = [slowReplay, fast()];
-      // If one fails, the other must not outlive the node.
-      await Promise.allSettled(replays);
-      return Promise.all(replays);
-    });
+  const measure = async (consumers: string, run: () => Promise<Replay[]>) => {
+    await restartNode(node, [slowTopic, fastTopic]);
+    const before = await store.proxy.counts();
+    const replays = await run();
+    const after = await store.proxy.counts();
+    const downloaded = after.downloadedBytes - before.downloadedBytes;
+    const consumed = replays.reduce((sum, { bytes }) => sum + bytes, 0);
+    const requests = after.requests - before.requests;
+    const rates = replays.map(({ megabytesPerS }) => formatNumber(megabytesPerS)).join(" and ");
+    const download = `${formatMegabytes(downloaded)} in ${requests} requests`;
     report({
-      measure: "rate of the fast consumer beside the slow one, against its rate alone",
-      value: together!.megabytesPerS / alone!.megabytesPerS,
-      unit: "×",
-      target: null,
-      figures: `${formatNumber(together!.megabytesPerS)} MB/s, alone ${formatNumber(alone!.megabytesPerS)} MB/s`,
+      measure: `bytes downloaded per byte consumed, ${consumers}`,
+      value: downloaded / consumed,
+      unit: "",
+      target: { atMost: 1.3 },
+      figures: `${download} for ${formatMegabytes(consumed)}, at ${rates} MB/s`,
     });
+  };
+
+  await measure("slow consumer", async () => [await slow()]);
+  await measure("fast consumer", async () => [await fast()]);
+  await measure("slow and fast consumer", async () => {
+    // The fast consumer starts when the slow one is already using the cache.
+    let slowReplay!: Promise<Replay>;
+    await new Promise<unknown>((resolve, reject) => {
+      slowReplay = slow(() => resolve(undefined));
+      slowReplay.catch(reject);
+    });
+    const replays = [slowReplay, fast()];
+    // If one fails, the other must not outlive the node.
+    await Promise.allSettled(replays);
+    return Promise.all(replays);
   });
 }
 

@@ -1,6 +1,6 @@
 /* Measures tiered storage on a slow and unreliable network: `npm run bench -- tiering`. */
 import { mkdirSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { ENVIRONMENT_TEXT, formatInteger } from "../shared/output.ts";
 import { type Case, type CaseOptions, formatResult, meetsTarget, type Row } from "./case.ts";
@@ -37,28 +37,18 @@ In the case slow-link, the proxy only limits each direction to 20 Mbit/s.
   --megabytes <n>        Size of each tiered topic (default: downloads 256, read 600, restore 100 and ten times
                          that, small-disk 5000, small-memory 200), or of the topic that slow-link restores
                          (default 140)
-  --rounds <n>           Measured rounds of read and restore (default 3)
-  --trickle-rounds <n>   Number of restore points over which size writes its records (default 64)
-  --disk-megabytes <n>   Disk space of the restored node in small-disk (default 1000)
-  --disk <path>          A directory on a file system of at most that size (default: a tmpfs if unshare can mount
-                         one, or else a directory whose size is sampled)`;
+  --rounds <n>           Measured rounds of read and restore (default 3)`;
 
 const { values } = parseFlags(HELP, {
   options: {
     only: { type: "string" },
     megabytes: { type: "string" },
     rounds: { type: "string", default: "3" },
-    "trickle-rounds": { type: "string", default: "64" },
-    "disk-megabytes": { type: "string", default: "1000" },
-    disk: { type: "string" },
   },
 });
 const options: CaseOptions = {
   megabytes: values.megabytes === undefined ? undefined : positiveInteger("megabytes", values.megabytes),
   rounds: positiveInteger("rounds", values.rounds),
-  trickleRounds: positiveInteger("trickle-rounds", values["trickle-rounds"]),
-  diskMegabytes: positiveInteger("disk-megabytes", values["disk-megabytes"]),
-  disk: values.disk === undefined ? undefined : resolve(values.disk),
 };
 const selected = Object.entries(CASES).filter(([name]) => name === (values.only ?? name));
 if (selected.length === 0) exitWithUsageError(`--only must be one of ${NAMES}, not "${values.only}"`);

@@ -5,12 +5,13 @@ import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
 import { encodeProduceRequest } from "../../../packages/chaos-cli/src/produce.ts";
 import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
 import { RECORD_BYTES, requireAccepted } from "../cluster/kafka/prebuilt.ts";
+import type { Store } from "../cluster/store.ts";
 import { formatMegabytes, formatNumber } from "../shared/output.ts";
 import { takeTurns } from "../shared/turns.ts";
 import type { CaseContext } from "./case.ts";
 import { readTopic } from "./fetch-loop.ts";
 import { type Backup, restoreNode, retireNode } from "./restored-node.ts";
-import { type Store, withStore } from "./store.ts";
+import { startCaseStore } from "./store.ts";
 import { bytesOf, writeTieredTopic, writeTopic } from "./topics.ts";
 
 const DEFAULT_MEGABYTES = 100;
@@ -27,37 +28,36 @@ interface Source {
   readonly backup: Backup;
 }
 
-export function restore(context: CaseContext): Promise<void> {
+export async function restore(context: CaseContext): Promise<void> {
   const { options, directory, signal, report } = context;
-  return withStore(context, async (store) => {
-    const megabytes = options.megabytes ?? DEFAULT_MEGABYTES;
-    const small = await writeSource(store, megabytes, LOCAL_FRACTION * megabytes);
-    const large = await writeSource(store, 10 * megabytes, LOCAL_FRACTION * megabytes);
-    const dataDir = join(directory, "restored");
-    const [smallS, largeS] = await takeTurns(
-      [small, large],
-      { rounds: options.rounds, unit: "s" },
-      async ({ backup }) => {
-        let node: Cluster | undefined;
-        try {
-          const startMs = performance.now();
-          node = await restoreNode(store, backup, { dataDir, signal });
-          await waitUntilServing(node, signal);
-          return (performance.now() - startMs) / 1000;
-        } finally {
-          await node?.killAll();
-          rmSync(dataDir, { recursive: true, force: true });
-        }
-      },
-    );
-    const times = `${formatNumber(largeS!)} s with ${large.name} tiered, ${formatNumber(smallS!)} s with ${small.name}`;
-    report({
-      measure: "time until a restored node serves, with ten times the tiered data",
-      value: largeS! / smallS!,
-      unit: "×",
-      target: { atMost: 1.5 },
-      figures: `${times}; both with ${formatMegabytes(small.localBytes)} local`,
-    });
+  await using store = await startCaseStore(context);
+  const megabytes = options.megabytes ?? DEFAULT_MEGABYTES;
+  const small = await writeSource(store, megabytes, LOCAL_FRACTION * megabytes);
+  const large = await writeSource(store, 10 * megabytes, LOCAL_FRACTION * megabytes);
+  const dataDir = join(directory, "restored");
+  const [smallS, largeS] = await takeTurns(
+    [small, large],
+    { rounds: options.rounds, unit: "s" },
+    async ({ backup }) => {
+      let node: Cluster | undefined;
+      try {
+        const startMs = performance.now();
+        node = await restoreNode(store, backup, dataDir);
+        await waitUntilServing(node, signal);
+        return (performance.now() - startMs) / 1000;
+      } finally {
+        await node?.killAll();
+        rmSync(dataDir, { recursive: true, force: true });
+      }
+    },
+  );
+  const times = `${formatNumber(largeS!)} s with ${large.name} tiered, ${formatNumber(smallS!)} s with ${small.name}`;
+  report({
+    measure: "time until a restored node serves, with ten times the tiered data",
+    value: largeS! / smallS!,
+    unit: "×",
+    target: { atMost: 1.5 },
+    figures: `${times}; both with ${formatMegabytes(small.localBytes)} local`,
   });
 }
 

@@ -1,11 +1,9 @@
 /** Turns a node into a backup, and a backup into a running node. */
-import { type ExecFileException, execFile } from "node:child_process";
-import { promisify } from "node:util";
-import { type Command, findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
-import { chronik } from "../cluster/local-clusters.ts";
+import { runChronik, runClientCommand } from "../../servers/chronik.ts";
+import type { Store } from "../cluster/store.ts";
 import { listObjects } from "./bucket.ts";
-import { type Store, stopNode } from "./store.ts";
+import { stopNode } from "./store.ts";
 
 export interface Backup {
   readonly prefix: string;
@@ -13,17 +11,9 @@ export interface Backup {
   readonly url: string;
 }
 
-export interface RestoreOptions {
-  /** The data directory to create. */
-  readonly dataDir: string;
-  /** A command that runs its arguments in the environment in which `dataDir` exists. */
-  readonly launcher?: readonly string[];
-  readonly signal: AbortSignal;
-}
-
 /** Stores a last restore point of the only cluster below the prefix, and shuts its node down. */
 export async function retireNode(store: Store, node: Cluster, prefix: string): Promise<Backup> {
-  await chronik(node, "backup now", store.signal);
+  await runClientCommand(node, "backup now", store.signal);
   await stopNode(node);
   const directories = new Set((await listObjects(store, prefix)).map(({ key }) => key.split("/", 2).join("/")));
   if (directories.size !== 1)
@@ -32,21 +22,9 @@ export async function retireNode(store: Store, node: Cluster, prefix: string): P
 }
 
 /** Runs `chronik restore --from`, and starts a node on the result with the original's `remote.storage.url`. */
-export async function restoreNode(store: Store, { prefix, url }: Backup, options: RestoreOptions): Promise<Cluster> {
-  const { dataDir, launcher = [], signal } = options;
-  const [program, ...args] = [...launcher, ...findChronik(undefined)];
-  const command: Command = [program!, ...args];
-  const restore = [...args, "restore", "--from", url, "--data", dataDir, "--yes"];
-  await promisify(execFile)(program!, restore, { signal }).catch((error: ExecFileException) => {
-    signal.throwIfAborted();
-    const reason =
-      String(error.stderr ?? "")
-        .trim()
-        .split("\n")
-        .at(-1) || error.message;
-    throw new Error(`chronik restore exited with ${error.signal ?? `code ${error.code}`}: ${reason}`);
-  });
+export async function restoreNode(store: Store, { prefix, url }: Backup, dataDir: string): Promise<Cluster> {
+  await runChronik(["restore", "--from", url, "--data", dataDir, "--yes"], store.signal);
   // The empty cluster id makes the node use the one in its data directory.
   const settings = [`log.dirs=${dataDir}`, "cluster.id=", "cluster.bootstrap.policy=never"];
-  return store.startNode(`${prefix}-restored`, { prefix, settings, command });
+  return store.startNode(`${prefix}-restored`, { prefix, settings });
 }

@@ -3,16 +3,17 @@ import { randomBytes } from "node:crypto";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { type BatchInput, type Compression, encodeBatch, fetch, readBatches } from "@chronik/kafka-protocol";
+import { type BatchInput, type Compression, encodeBatch, readBatches } from "@chronik/kafka-protocol";
 import { type Command, findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
-import { decodeResponse, encodeRequest } from "../../../packages/chaos-cli/src/wire.ts";
+import { decodeResponse } from "../../../packages/chaos-cli/src/wire.ts";
+import { runClientCommand } from "../../servers/chronik.ts";
 import type { Endpoint } from "../cluster/exchange.ts";
+import { encodeFetch, FETCH } from "../cluster/fetch-connection.ts";
 import { encodeBatchRequest, prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "../cluster/kafka/prebuilt.ts";
-import { chronik } from "../cluster/local-clusters.ts";
 import { formatInteger, formatMegabytes } from "../shared/output.ts";
 import type { CaseContext } from "./case.ts";
-import { type Store, withStore } from "./store.ts";
+import { startCaseStore } from "./store.ts";
 import { createTopic, type Topic, writeTieredTopic } from "./topics.ts";
 
 const MIB = 1024 * 1024;
@@ -27,7 +28,6 @@ const SECONDS = 150;
 const FIRST_RECORDS_MS_MAX = 60_000;
 const SAMPLE_MS = 20;
 const PARTITIONS = [0, 1, 2, 3];
-const FETCH = { api: fetch, version: 11 };
 const SETTINGS = ["remote.backup.max.age.ms=15000", "log.cleaner.backoff.ms=1000"];
 /** What a container with this limit makes Node.js report, and the sizes that V8 then chooses. Nothing enforces it. */
 const NODE_FLAGS = [
@@ -38,42 +38,36 @@ const NODE_FLAGS = [
 /** What the entrypoint of the image sets in a small container. */
 const ALLOCATOR = ["MALLOC_ARENA_MAX=1", "MALLOC_MMAP_THRESHOLD_=131072"];
 
-export function smallMemory(context: CaseContext): Promise<void> {
-  return withStore(context, (store) => measure(context, store));
-}
-
-async function measure({ options, report }: CaseContext, store: Store): Promise<void> {
+export async function smallMemory(context: CaseContext): Promise<void> {
+  const { options, report } = context;
+  await using store = await startCaseStore(context);
   const [program, ...args] = findChronik(undefined);
   const command: Command = ["env", ...ALLOCATOR, program, ...NODE_FLAGS, ...args];
   const node = await store.startNode("small-memory", { command, settings: SETTINGS });
   const samples: number[] = [];
-  const timer = setInterval(() => samples.push(node.usage(1)?.anonymousBytes ?? Number.NaN), SAMPLE_MS);
-  try {
-    await createTopic(node, "plain", PARTITIONS.length, []);
-    await createTopic(node, "compressed", PARTITIONS.length, []);
-    await createTopic(node, "compacted", PARTITIONS.length, ["cleanup.policy=compact", `segment.bytes=${4 * MIB}`]);
-    const size = { name: "archive", partitions: 1, megabytes: options.megabytes ?? DEFAULT_MEGABYTES };
-    const archive = await writeTieredTopic(node, size, store.signal);
-    const [written, read] = await Promise.all([produce(node), consumeSlowly(node.address(1), archive)]);
-    await chronik(node, "backup now", store.signal);
-    const readBytes = read.reduce((sum, bytes) => sum + bytes, 0);
-    report({
-      measure: "peak anonymous memory",
-      value: Math.ceil(samples.reduce((one, other) => Math.max(one, other)) / MIB),
-      unit: " MiB",
-      target: { atMost: LIMIT_MIB },
-      figures: `${formatMegabytes(written)} produced and ${formatMegabytes(readBytes)} read`,
-    });
-    report({
-      measure: "slow consumers that received tiered records",
-      value: read.filter((bytes) => bytes > 0).length,
-      unit: "",
-      target: { atLeast: CONSUMERS },
-      figures: `at least ${formatInteger(Math.min(...read))} bytes each`,
-    });
-  } finally {
-    clearInterval(timer);
-  }
+  using _sampling = setInterval(() => samples.push(node.usage(1)?.anonymousBytes ?? Number.NaN), SAMPLE_MS);
+  await createTopic(node, "plain", PARTITIONS.length, []);
+  await createTopic(node, "compressed", PARTITIONS.length, []);
+  await createTopic(node, "compacted", PARTITIONS.length, ["cleanup.policy=compact", `segment.bytes=${4 * MIB}`]);
+  const size = { name: "archive", partitions: 1, megabytes: options.megabytes ?? DEFAULT_MEGABYTES };
+  const archive = await writeTieredTopic(node, size, store.signal);
+  const [written, read] = await Promise.all([produce(node), consumeSlowly(node.address(1), archive)]);
+  await runClientCommand(node, "backup now", store.signal);
+  const readBytes = read.reduce((sum, bytes) => sum + bytes, 0);
+  report({
+    measure: "peak anonymous memory",
+    value: Math.ceil(samples.reduce((one, other) => Math.max(one, other)) / MIB),
+    unit: " MiB",
+    target: { atMost: LIMIT_MIB },
+    figures: `${formatMegabytes(written)} produced and ${formatMegabytes(readBytes)} read`,
+  });
+  report({
+    measure: "slow consumers that received tiered records",
+    value: read.filter((bytes) => bytes > 0).length,
+    unit: "",
+    target: { atLeast: CONSUMERS },
+    figures: `at least ${formatInteger(Math.min(...read))} bytes each`,
+  });
 }
 
 /** Writes a plain, a compressed and a compacted topic as fast as the node responds. Returns the bytes. */
@@ -108,10 +102,7 @@ async function consume(endpoint: Endpoint, { name, ends }: Topic, startOffset: n
   const socket = connect(endpoint);
   const endMs = performance.now() + SECONDS * 1000;
   let [fetchOffset, recordBytes] = [startOffset, 0];
-  const send = () => {
-    const topics = [{ topic: name, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: MIB }] }];
-    socket.write(encodeRequest(FETCH, { maxWaitMs: 500, minBytes: 1, maxBytes: 50 * MIB, isolationLevel: 0, topics }));
-  };
+  const send = () => socket.write(encodeFetch(name, [{ partition: 0, fetchOffset }]));
   let received = Buffer.alloc(0);
   send();
   for await (const chunk of socket) {

@@ -4,9 +4,9 @@ import { listOffsets } from "@chronik/kafka-protocol";
 import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
 import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
 import { decodeResponse, encodeRequest, sendRequest } from "../../../packages/chaos-cli/src/wire.ts";
+import { runClientCommand } from "../../servers/chronik.ts";
 import { exchange } from "../cluster/exchange.ts";
 import { prebuiltRequest, RECORD_BYTES } from "../cluster/kafka/prebuilt.ts";
-import { chronik } from "../cluster/local-clusters.ts";
 
 const BATCH_RECORDS = 250;
 const LIST_OFFSETS = { api: listOffsets, version: 8 };
@@ -48,7 +48,7 @@ export async function createTopic(
   configs: readonly string[],
 ): Promise<void> {
   const flags = ["retention.ms=-1", ...configs].map((config) => `--config ${config}`);
-  await chronik(node, `topics create ${name} --partitions ${partitions} ${flags.join(" ")}`);
+  await runClientCommand(node, `topics create ${name} --partitions ${partitions} ${flags.join(" ")}`);
   await node.waitForSync(name);
 }
 
@@ -76,8 +76,8 @@ export async function writeTopic(
 export async function writeTieredTopic(node: Cluster, size: TopicSize, signal: AbortSignal): Promise<Topic> {
   const topic = await writeTopic(node, size, [TIERED], signal);
   // If records expired locally during the writes, the sizes of the objects could depend on the machine's speed.
-  await chronik(node, `configs set --topic ${topic.name} local.retention.ms=1000`, signal);
-  await chronik(node, "backup now", signal);
+  await runClientCommand(node, `configs set --topic ${topic.name} local.retention.ms=1000`, signal);
+  await runClientCommand(node, "backup now", signal);
   await waitUntilTiered(node, topic, signal);
   return topic;
 }

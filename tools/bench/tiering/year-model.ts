@@ -114,7 +114,7 @@ export class YearModel {
   readonly store = new MemoryStore(new ManualTime());
   requests: Requests = noRequests();
   /** The size of the last point that was encoded. */
-  pointBytes = 0;
+  #pointBytes = 0;
   readonly #bucket = new Bucket(this.store, "").withRetries({ limitMs: SETTINGS.retryLimitMs });
   readonly #random = new SeededRandom(1);
   readonly #partitions: ModelPartition[] = [];
@@ -141,10 +141,6 @@ export class YearModel {
     }
     this.#nowMs = START_MS + historyMs;
     this.#head = { ...this.#head, round: historyMs / ROUND_MS };
-  }
-
-  get recordBytes(): number {
-    return this.#partitions.reduce((sum, { highWatermark }) => sum + highWatermark * RECORD_BYTES, 0);
   }
 
   /** Resets the counters, and begins to make the requests that change nothing, which are omitted until then. */
@@ -208,7 +204,7 @@ export class YearModel {
       );
       if (detail === "coarse") continue;
       const part = this.#newName(round);
-      yield* this.#bucket.put(dataKey(part), blank(Math.ceil(this.pointBytes / NODES)));
+      yield* this.#bucket.put(dataKey(part), blank(Math.ceil(this.#pointBytes / NODES)));
       // The controller reads the part.
       yield* this.#touch(part);
     }
@@ -218,8 +214,8 @@ export class YearModel {
       const lines = new Map(this.#partitions.map(({ key, chain }) => [chainKey(key), encodeChain(chain)]));
       const header = { format: FORMATS.segments, floor: round, gaps: [], metadata: this.#metadata };
       yield* writeListing(this.#bucket, object, header, lines);
-      this.pointBytes = this.store.sizeOf(dataKey(object));
-    } else if (detail === "full") yield* this.#bucket.put(dataKey(object), blank(this.pointBytes));
+      this.#pointBytes = this.store.sizeOf(dataKey(object));
+    } else if (detail === "full") yield* this.#bucket.put(dataKey(object), blank(this.#pointBytes));
     else return;
     yield* publishPoint(this.#bucket, this.#head);
     // Each node loads the point for the next round.

@@ -6,20 +6,18 @@
  * - The next eight days have coarse rounds, which leave nearly the same objects once their points are thinned. They
  *   are needed because points are kept for seven days, and the oldest refers to packs that are up to two days older.
  * - The last two days have full rounds. One sweep catches up between them, and the last day is measured with its four
- *   sweeps. Six hours of coarse rounds later, a new controller sweeps for the first time.
+ *   sweeps.
  *
  * The time of a sweep is that of its requests. It includes neither CPU time nor the transfer of bytes.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { Sweeper } from "../../../packages/backup/src/sweep/sweeper.ts";
-import { formatInteger, formatNumber } from "../shared/output.ts";
+import { formatInteger } from "../shared/output.ts";
 import type { CaseContext } from "./case.ts";
 import { DAY_MS, type Detail, type Requests, YearModel } from "./year-model.ts";
 
 const DAYS = { total: 365, coarse: 8, full: 2, month: 30 };
 const SWEEPS_PER_DAY = 4;
-/** S3 Standard, in US dollars per request. Deletions are free. */
-const PRICE = { put: 0.005 / 1000, get: 0.0004 / 1000 };
 
 export async function year({ signal, report }: CaseContext): Promise<void> {
   const model = new YearModel((DAYS.total - DAYS.coarse - DAYS.full) * DAY_MS);
@@ -44,10 +42,7 @@ export async function year({ signal, report }: CaseContext): Promise<void> {
   }
   const day: Requests = { ...model.requests };
   const least = measureBucket(model);
-  await advance(1, "coarse");
-  const firstSweepMs = model.sweep(new Sweeper(1));
 
-  const gigabytes = (bytes: number) => `${formatInteger(bytes / 1e9)} GB`;
   const counts = Object.entries(peak.counts).map(([directory, count]) => `${formatInteger(count)} in ${directory}`);
   report({
     measure: "objects before a sweep",
@@ -57,40 +52,25 @@ export async function year({ signal, report }: CaseContext): Promise<void> {
     figures: `${counts.join(", ")}; ${formatInteger(least.objects)} after a sweep`,
   });
   report({
-    measure: "bucket size per byte of records",
-    value: peak.bytes / peak.recordBytes,
-    unit: "",
-    target: { atMost: 1.2 },
-    figures: `${gigabytes(peak.bytes)} for ${gigabytes(peak.recordBytes)}`,
-  });
-  report({
     measure: "daily cleanup",
     value: sweepsMs.reduce((sum, ms) => sum + ms) / 60_000,
     unit: " min",
     target: { atMost: 5 },
     figures: `sweeps of ${sweepsMs.map((ms) => formatInteger(ms / 1000)).join(", ")} s, ${formatInteger(day.delete)} deletions`,
   });
-  const informative = (measure: string, value: number, unit: string, figures: string) =>
-    report({ measure, value, unit, target: null, figures });
-  informative("first sweep of a new controller", firstSweepMs / 60_000, " min", "six hours after the previous sweep");
-  informative("size of a restore point", model.pointBytes / 1000, " kB", "the latest one");
-  const month = (count: number) => count * DAYS.month;
-  const [puts, gets] = [month(day.put + day.list), month(day.get)];
-  informative("PUT and LIST requests in a month", puts, "", `${formatInteger(month(day.list))} are LIST`);
-  informative("GET requests in a month", gets, "", `${formatInteger(month(day.readBack))} read back blocks`);
-  const costs = [puts * PRICE.put, gets * PRICE.get] as const;
-  const parts = `${formatNumber(costs[0])} for PUT and LIST, ${formatNumber(costs[1])} for GET, at S3 Standard prices`;
-  informative("cost of a month's requests", costs[0] + costs[1], " USD", parts);
+  const monthly = (kind: string, daily: number, figures: string) =>
+    report({ measure: `${kind} requests in a month`, value: daily * DAYS.month, unit: "", target: null, figures });
+  monthly("PUT and LIST", day.put + day.list, `${formatInteger(day.list)} a day are LIST`);
+  monthly("GET", day.get, `${formatInteger(day.readBack)} a day read back blocks`);
+  monthly("DELETE", day.delete, "by the sweeps");
 }
 
-function measureBucket({ store, recordBytes }: YearModel) {
+function measureBucket({ store }: YearModel) {
   const keys = store.keys();
   const counts: Record<string, number> = {};
-  let bytes = 0;
   for (const key of keys) {
     const directory = key.slice(0, key.indexOf("/") + 1);
     counts[directory] = (counts[directory] ?? 0) + 1;
-    bytes += store.sizeOf(key);
   }
-  return { objects: keys.length, counts, bytes, recordBytes };
+  return { objects: keys.length, counts };
 }

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import type { Report } from "../../../packages/chaos-cli/src/report.ts";
 import type { Verdict } from "../../../packages/chaos-cli/src/verdict.ts";
-import { kafkaVersion } from "../../bench/cluster/kafka-cluster.ts";
 import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
+import { kafkaVersion } from "../../servers/kafka-node.ts";
 import { runChaos, startKafka } from "./controlled-clusters.ts";
 
 interface Case {

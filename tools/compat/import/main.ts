@@ -9,13 +9,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { Kafka, logLevel } from "kafkajs";
-import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { findFreePorts } from "../../../packages/chaos-cli/src/free-ports.ts";
-import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
-import { startChronikNode } from "../../bench/cluster/chronik-node.ts";
-import { KafkaNode } from "../../bench/cluster/kafka-node.ts";
 import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
+import { runChronik, startChronikNode } from "../../servers/chronik.ts";
+import { KafkaNode } from "../../servers/kafka-node.ts";
 import { writeSample } from "./sample.ts";
 
 const HELP = `npm run verify clients -- import --kafka-libs <dir> [options]
@@ -27,7 +24,6 @@ const HELP = `npm run verify clients -- import --kafka-libs <dir> [options]
   --keep                 Keep data and logs (always kept after a mismatch)`;
 
 const HOST = "127.0.0.1";
-const READY_MS_MAX = 300_000;
 const STOP_MS_MAX = 30_000;
 const RECORDS = { many: 2000, few: 12 };
 
@@ -45,6 +41,7 @@ const libs = flags["kafka-libs"] ?? exitWithUsageError("--kafka-libs is required
 interface Setup {
   readonly directory: string;
   readonly kafkaData: string;
+  readonly port: number;
   readonly address: string;
   readonly properties: string;
   readonly signal: AbortSignal;
@@ -72,26 +69,12 @@ group.initial.rebalance.delay.ms=0
 log.cleaner.backoff.ms=200
 log.initial.task.delay.ms=500
 `;
-  return { directory, kafkaData, address, properties, signal };
+  return { directory, kafkaData, port, address, properties, signal };
 }
 
-async function startKafka({ directory, kafkaData, address, properties, signal }: Setup): Promise<KafkaNode> {
+function startKafka({ directory, kafkaData, port, properties, signal }: Setup): Promise<KafkaNode> {
   const text = `${properties}log.dirs=${kafkaData}\n`;
-  const node = await KafkaNode.start({ libs, directory, name: "kafka", properties: text, signal });
-  const admin = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING, retry: { retries: 0 } }).admin();
-  try {
-    const what = `Kafka to serve clients; its log is in ${directory}`;
-    await waitFor({ what, timeoutMs: READY_MS_MAX, signal }, async () => {
-      await admin.connect();
-      return (await admin.describeCluster()).brokers.length > 0 || undefined;
-    });
-    return node;
-  } catch (error) {
-    await node.stop();
-    throw error;
-  } finally {
-    await admin.disconnect();
-  }
+  return KafkaNode.start(port, { libs, directory, name: "kafka", properties: text, signal });
 }
 
 function java(program: string, ...args: readonly string[]): [string, string[]] {
@@ -118,9 +101,8 @@ async function makeSample(setup: Setup, file: string): Promise<void> {
 }
 
 /** Runs this checkout's `chronik import`. @throws Error if it exits with a nonzero code. */
-function runImport({ kafkaData, signal }: Setup, data: string): Promise<{ readonly stdout: string }> {
-  const [program, ...args] = findChronik(undefined);
-  return promisify(execFile)(program!, [...args, "import", kafkaData, "--data", data], { signal });
+function runImport({ kafkaData, signal }: Setup, data: string): Promise<string> {
+  return runChronik(["import", kafkaData, "--data", data], signal);
 }
 
 /** @throws Error if the import does not detect the running broker. */
@@ -153,8 +135,7 @@ async function migrate(setup: Setup): Promise<boolean> {
     await kafka.stop();
   }
   const data = join(directory, "chronik-data");
-  const imported = await runImport(setup, data);
-  console.log(imported.stdout);
+  console.log(await runImport(setup, data));
   const chronik = await startChronikNode(directory, `${setup.properties}log.dirs=${data}\n`);
   try {
     clients.stdout!.on("data", (text) => process.stdout.write(text));

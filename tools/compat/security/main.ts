@@ -4,8 +4,8 @@
  * `npm run verify clients -- security --kafka-libs <directory>`
  */
 import { join } from "node:path";
-import { kafkaVersion } from "../../bench/cluster/kafka-cluster.ts";
 import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
+import { kafkaVersion } from "../../servers/kafka-node.ts";
 import { type Case, makeCases, toLine } from "./cases.ts";
 import { CLIENTS, type ClientName, HOW_TO_INSTALL, runClient } from "./clients.ts";
 import { makeMaterials } from "./materials.ts";

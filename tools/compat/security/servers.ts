@@ -1,13 +1,12 @@
 import { pathToFileURL } from "node:url";
 import { findFreePorts } from "../../../packages/chaos-cli/src/free-ports.ts";
-import { startChronikNode } from "../../bench/cluster/chronik-node.ts";
-import { KafkaNode } from "../../bench/cluster/kafka-node.ts";
-import { untilServing } from "../../bench/cluster/until-serving.ts";
+import { startChronikNode } from "../../servers/chronik.ts";
+import { createTopics } from "../../servers/create-topics.ts";
+import { KafkaNode } from "../../servers/kafka-node.ts";
 import { TOPIC } from "./cases.ts";
 import { addressOf, PORT_COUNT, type ServerPlan, serverProperties } from "./listeners.ts";
 import { type Materials, USER } from "./materials.ts";
 
-const READY_MS_MAX = 300_000;
 const STOP_MS_MAX = 15_000;
 
 /** Bootstrap users, in the format that both servers accept. */
@@ -29,7 +28,7 @@ interface Start {
 
 export async function startKafka(libs: string, { directory, materials, signal }: Start): Promise<Server> {
   const plan = { directory, materials, basePort: await findFreePorts(PORT_COUNT) };
-  const node = await KafkaNode.start({
+  const node = await KafkaNode.spawn({
     libs,
     directory,
     name: "kafka",
@@ -50,10 +49,14 @@ export async function startChronik({ directory, materials, signal }: Start): Pro
   return whenReady({ name: "Chronik", plan, stop: () => node.stop(STOP_MS_MAX) }, signal);
 }
 
-/** Creates the topic that all cases use. */
-function whenReady(server: Server, signal: AbortSignal): Promise<Server> {
-  const { plan } = server;
+/** Resolves when the server has the topic that all cases use. Stops the server on failure. */
+async function whenReady(server: Server, signal: AbortSignal): Promise<Server> {
   const topics = [{ topic: TOPIC, numPartitions: 1, replicationFactor: 1 }];
-  const broker = addressOf(plan, "OPEN");
-  return untilServing(server, { broker, topics, directory: plan.directory, timeoutMs: READY_MS_MAX, signal });
+  try {
+    await createTopics(addressOf(server.plan, "OPEN"), topics, signal);
+    return server;
+  } catch (error) {
+    await server.stop();
+    throw error;
+  }
 }

@@ -1,6 +1,6 @@
 import { median } from "../../shared/statistics.ts";
+import type { Turn, WarmUp } from "./results.ts";
 import { BUSY_CORES, REPEATS_MAX, STOLEN_MAX } from "./rules.ts";
-import type { Turn, WarmUp } from "./summary.ts";
 
 /** An idle server that uses more than this fraction of a core noticeably slows the measured one. */
 const IDLE_CORES_MAX = 0.1;

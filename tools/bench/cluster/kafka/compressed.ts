@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { stampCrc } from "@chronik/kafka-protocol";
 import type { Endpoint } from "../exchange.ts";
 import { fetchOffsets } from "./offsets.ts";
-import { encodeBatchRequest, prebuiltRequest, requireAccepted, sendInRotation } from "./prebuilt.ts";
+import { encodeBatchRequest, sendInRotation } from "./prebuilt.ts";
 
 export const CODECS = ["LZ4", "Snappy", "zstd", "gzip"] as const;
 export type Codec = (typeof CODECS)[number];
@@ -24,17 +24,11 @@ const ROTATION: readonly number[][] = Array.from(
   (_, request) => Array.from({ length: BATCHES_PER_REQUEST }, (_, index) => request * BATCHES_PER_REQUEST + index),
 );
 
-export interface JsonLoad {
-  readonly codec: Codec;
-  readonly topic: string;
-  readonly seconds: number;
-}
-
 export interface Produced {
   /** MB/s of requests as sent. */
   readonly value: number;
   readonly bytes: number;
-  readonly records?: number;
+  readonly records: number;
 }
 
 /** Returns the recorded batch with its timestamps moved to `nowMs`, so that it does not expire on arrival. */
@@ -48,7 +42,8 @@ export function readEventBatch(codec: Codec, nowMs: number): Buffer {
 }
 
 /** @throws Error if the server did not append every record, because rejecting a batch can be faster than storing it. */
-export async function produceCompressed(endpoint: Endpoint, { codec, topic, seconds }: JsonLoad): Promise<Produced> {
+export async function produceCompressed(endpoint: Endpoint, codec: Codec, seconds: number): Promise<Produced> {
+  const topic = JSON_TOPIC.name;
   const batch = readEventBatch(codec, Date.now());
   const requests = ROTATION.map((partitions) => encodeBatchRequest(topic, partitions, batch));
   const countRecords = async (): Promise<number> =>
@@ -59,13 +54,4 @@ export async function produceCompressed(endpoint: Endpoint, { codec, topic, seco
   const appended = (await countRecords()) - before;
   if (appended !== records) throw new Error(`the server appended ${appended} of ${records} records in ${codec}`);
   return { value: bytesPerS / 1e6, bytes, records };
-}
-
-/** Sends the same load with uncompressed batches that are as large as the compressed ones, to the nearest record. */
-export async function produceUncompressed(endpoint: Endpoint, { codec, topic, seconds }: JsonLoad): Promise<Produced> {
-  const batchBytes = readEventBatch(codec, Date.now()).length;
-  const requests = ROTATION.map((partitions) => prebuiltRequest(topic, { partitions, batchBytes }));
-  await requireAccepted(endpoint, requests[0]!);
-  const { bytes, bytesPerS } = await sendInRotation(endpoint, requests, seconds, CONNECTIONS);
-  return { value: bytesPerS / 1e6, bytes };
 }

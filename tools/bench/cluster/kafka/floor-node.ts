@@ -8,8 +8,10 @@
 import { once } from "node:events";
 import { constants, openSync, write, writeSync } from "node:fs";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { encodeResponse } from "@chronik/kafka-protocol";
 import { tuneV8 } from "../../../../apps/server/src/node/v8-tuning.ts";
-import { ACCEPTED } from "./accepted.ts";
+import { PRODUCE } from "../../../../packages/chaos-cli/src/produce.ts";
+import { CORRELATION_ID } from "../../../../packages/chaos-cli/src/wire.ts";
 import { readFrames } from "./frames.ts";
 
 const HOST = "127.0.0.1";
@@ -17,6 +19,10 @@ const FILE_BYTES = 64 * 1024 * 1024;
 const SECTOR_BYTES = 512;
 /** This many small requests fit the aligned buffer. */
 const GROUP_FRAMES_MAX = 1000;
+
+const body = { responses: [{ name: "floor", partitionResponses: [{ index: 0, errorCode: 0, baseOffset: 0 }] }] };
+/** The response to every request: success for one partition. */
+const ACCEPTED = Buffer.concat(encodeResponse({ ...PRODUCE, correlationId: CORRELATION_ID, body }));
 
 declare const WebAssembly: { Memory: new (limits: { initial: number }) => { buffer: ArrayBuffer } };
 

@@ -1,37 +1,34 @@
-import { CHRONIK, KAFKA } from "./ceilings.ts";
-import { escaped, svgDocument } from "./plot.ts";
-import type { Turn } from "./summary.ts";
+import { BASELINE, CHRONIK, KAFKA } from "./contenders.ts";
+import type { Turn } from "./results.ts";
 
 const LEFT = 60;
+const RIGHT = 20;
 const WIDTH = 780;
 const HEIGHT = 180;
-/** Space above a chart for its title and legend, and below it for the time axis. */
-const ABOVE = 50;
-const BELOW = 30;
+/** Space above the chart for its title and legend, and below it for the time axis. */
+const TOP = 50;
+const BOTTOM = 30;
 const TIME_TICKS_MAX = 8;
 /** Each has enough contrast on both white and black. */
-const STROKES = { chronik: "#3b82f6", kafka: "#d97706", others: ["#10a37f", "#a855f7", "#e11d48"] } as const;
+const STROKES: Readonly<Record<string, string>> = { [CHRONIK]: "#3b82f6", [KAFKA]: "#d97706", [BASELINE]: "#10a37f" };
+/** The text color follows the page's color scheme. */
+const STYLE =
+  "text{font:12px system-ui,sans-serif;fill:#1f2937}.case{font-weight:600}" +
+  "@media(prefers-color-scheme:dark){text{fill:#e5e7eb}}";
 
-/** Draws the p99 of each second on a logarithmic scale, with one chart for each case that measured latency. */
+/** Draws the p99 of each second on a logarithmic scale, as SVG. The turns must be of one case that measures latency. */
 export function plotLatency(turns: readonly Turn[]): string {
-  const measured = turns.filter(({ latency }) => latency !== undefined);
-  const names = [...new Set(measured.map((turn) => turn.case))];
-  const step = ABOVE + HEIGHT + BELOW;
-  const parts = names.flatMap((name, index) => {
-    const own = measured.filter((turn) => turn.case === name);
-    return drawChart(name, own, index * step + ABOVE);
-  });
-  return svgDocument("Produce latency over time", names.length * step, parts);
-}
-
-function drawChart(name: string, turns: readonly Turn[], top: number): string[] {
   const series = turns.map(({ latency }) => latency!.p99BySecond);
   const lowest = Math.floor(Math.log10(Math.min(...series.flat())));
   const highest = Math.floor(Math.log10(Math.max(...series.flat()))) + 1;
   const seconds = Math.max(...series.map(({ length }) => length));
   const x = (second: number) => Math.round(LEFT + (second / seconds) * WIDTH);
-  const y = (ms: number) => Math.round(top + ((highest - Math.log10(ms)) / (highest - lowest)) * HEIGHT);
-  const parts = [`<text class="case" x="0" y="${top - 34}">${escaped(name)}: p99 of each second</text>`];
+  const y = (ms: number) => Math.round(TOP + ((highest - Math.log10(ms)) / (highest - lowest)) * HEIGHT);
+  const parts = [
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${LEFT + WIDTH + RIGHT} ${TOP + HEIGHT + BOTTOM}" role="img">`,
+    `<title>Produce latency over time</title><style>${STYLE}</style>`,
+    `<text class="case" x="0" y="${TOP - 34}">${turns[0]!.case}: p99 of each second</text>`,
+  ];
   for (let power = lowest; power <= highest; power++) {
     const ms = 10 ** power;
     parts.push(
@@ -40,24 +37,17 @@ function drawChart(name: string, turns: readonly Turn[], top: number): string[] 
     );
   }
   for (let second = 0; second <= seconds; second += Math.ceil(seconds / TIME_TICKS_MAX)) {
-    parts.push(`<text x="${x(second)}" y="${top + HEIGHT + 16}" text-anchor="middle">${second} s</text>`);
+    parts.push(`<text x="${x(second)}" y="${TOP + HEIGHT + 16}" text-anchor="middle">${second} s</text>`);
   }
   for (const [index, { contender }] of turns.entries()) {
-    const stroke = `fill="none" stroke="${strokeOf(contender, turns)}" stroke-width="1.5"`;
+    const stroke = `fill="none" stroke="${STROKES[contender]}" stroke-width="1.5"`;
     const points = series[index]!.map((ms, second) => `${x(second + 0.5)},${y(ms)}`).join(" ");
     const left = LEFT + index * 180;
     parts.push(
-      `<path d="M${left} ${top - 18}h20" ${stroke}/>`,
-      `<text x="${left + 26}" y="${top - 14}">${escaped(contender)}</text>`,
+      `<path d="M${left} ${TOP - 18}h20" ${stroke}/>`,
+      `<text x="${left + 26}" y="${TOP - 14}">${contender}</text>`,
       `<polyline points="${points}" ${stroke}/>`,
     );
   }
-  return parts;
-}
-
-function strokeOf(name: string, turns: readonly Turn[]): string {
-  if (name === CHRONIK) return STROKES.chronik;
-  if (name.startsWith(KAFKA)) return STROKES.kafka;
-  const others = turns.filter(({ contender }) => contender !== CHRONIK && !contender.startsWith(KAFKA));
-  return STROKES.others[others.findIndex(({ contender }) => contender === name) % STROKES.others.length]!;
+  return `${parts.join("\n")}\n</svg>\n`;
 }

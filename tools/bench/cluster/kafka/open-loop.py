@@ -74,6 +74,6 @@ while sent < count:
 flush()
 
 overall = sorted(latencies)
-result = {name: percentile_ms(overall, share) for name, share in (("p50", 0.5), ("p99", 0.99), ("p999", 0.999))}
+result = {name: percentile_ms(overall, share) for name, share in (("p50", 0.5), ("p99", 0.99))}
 result["p99BySecond"] = [percentile_ms(sorted(latencies[at : at + rate]), 0.99) for at in range(0, count, rate)]
 print(json.dumps(result))

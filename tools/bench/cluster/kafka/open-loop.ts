@@ -15,7 +15,6 @@ export interface OpenLoopLoad {
 export interface Latency {
   readonly p50: number;
   readonly p99: number;
-  readonly p999: number;
   /** The p99 of the records that were due in each second. */
   readonly p99BySecond: readonly number[];
 }

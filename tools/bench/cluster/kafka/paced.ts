@@ -89,7 +89,7 @@ function collectLatencies(
 export function summarizeLatencies(bySecond: readonly (readonly number[])[]): Latency {
   const all = bySecond.flat();
   const p99BySecond = bySecond.flatMap((latencies) => quantile(latencies, 0.99));
-  return { p50: quantile(all, 0.5), p99: quantile(all, 0.99), p999: quantile(all, 0.999), p99BySecond };
+  return { p50: quantile(all, 0.5), p99: quantile(all, 0.99), p99BySecond };
 }
 
 function quantile(values: readonly number[], fraction: number): number {

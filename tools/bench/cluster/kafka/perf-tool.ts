@@ -6,58 +6,37 @@ export interface PerfToolLoad {
   readonly topic: string;
   readonly recordBytes: number;
   readonly records: number;
-  /** Records per second, or −1 for unthrottled. */
-  readonly throughput: number;
 }
 
 export interface PerfToolResult {
   readonly bytesPerS: number;
-  readonly p99Ms: number;
   /** Includes the warm-up records. */
   readonly sentRecords: number;
 }
 
-/** The tenth column: throughput while fetching, excluding the time to join the group. */
-const FETCHED = /^(?:[^,]+, ){8}([\d.]+), /;
 /** The fifth column of the share consumer's tool: records per second. */
 const SHARED = /^(?:[^,]+, ){4}([\d.]+), (\d+), \d+$/;
 /** The share consumer's tool applies its timeout to the whole run. */
 const SHARE_RUN_MS_MAX = 600_000;
-const BYTES_PER_MB = 1024 * 1024;
-const SUMMARY = /steady state records sent, ([\d.]+) records\/sec .* ([\d.]+) ms 99th/;
+const SUMMARY = /steady state records sent, ([\d.]+) records\/sec /;
 
 /**
- * Runs `kafka-producer-perf-test` with its defaults. An equal number of warm-up records is sent first, because
- * connection setup and JIT compilation would otherwise dominate the tail latency.
+ * Runs `kafka-producer-perf-test` unthrottled, with its defaults. An equal number of warm-up records is sent first,
+ * because connection setup and JIT compilation would otherwise dominate the result.
  *
  * @throws Error if it prints no summary.
  */
 export async function runPerfTool(
   libs: string,
   bootstrapServers: readonly string[],
-  { topic, recordBytes, records, throughput }: PerfToolLoad,
+  { topic, recordBytes, records }: PerfToolLoad,
   signal: AbortSignal,
 ): Promise<PerfToolResult> {
   const sentRecords = 2 * records;
   const counts = ["--num-records", sentRecords, "--warmup-records", records];
-  const load = ["--topic", topic, "--record-size", recordBytes, "--throughput", throughput, ...counts];
+  const load = ["--topic", topic, "--record-size", recordBytes, "--throughput", -1, ...counts];
   const found = await runTool(libs, "ProducerPerformance", { bootstrapServers, load, summary: SUMMARY, signal });
-  return { bytesPerS: Number(found[1]) * recordBytes, p99Ms: Number(found[2]), sentRecords };
-}
-
-/**
- * Runs `kafka-consumer-perf-test` from the start of a topic and returns bytes per second. @throws Error if it prints no
- * summary.
- */
-export async function runConsumerTool(
-  libs: string,
-  bootstrapServers: readonly string[],
-  { topic, records }: Pick<PerfToolLoad, "topic" | "records">,
-  signal: AbortSignal,
-): Promise<number> {
-  const load = ["--topic", topic, "--num-records", records];
-  const found = await runTool(libs, "ConsumerPerformance", { bootstrapServers, load, summary: FETCHED, signal });
-  return Number(found[1]) * BYTES_PER_MB;
+  return { bytesPerS: Number(found[1]) * recordBytes, sentRecords };
 }
 
 export interface ShareToolLoad extends Pick<PerfToolLoad, "topic" | "records"> {

@@ -32,14 +32,9 @@ export function encodeBatchRequest(topic: string, partitions: readonly number[],
  * Sends the request as fast as the server responds. Returns bytes per second. @throws Error if the first request is
  * rejected.
  */
-export async function sendPrebuilt(
-  endpoint: Endpoint,
-  request: Buffer,
-  seconds: number,
-  connections = CONNECTIONS,
-): Promise<number> {
+export async function sendPrebuilt(endpoint: Endpoint, request: Buffer, seconds: number): Promise<number> {
   await requireAccepted(endpoint, request);
-  return (await sendInRotation(endpoint, [request], seconds, connections)).bytesPerS;
+  return (await sendInRotation(endpoint, [request], seconds, CONNECTIONS)).bytesPerS;
 }
 
 /** Sends the requests in rotation, as fast as the server responds. The responses are not checked. */

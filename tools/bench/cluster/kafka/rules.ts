@@ -10,7 +10,6 @@ const WINDOW_TURNS_MIN = { node: 2, jvm: 3 } as const;
 const JVM_CONSECUTIVE_TURNS = 3;
 const JVM_LOAD_S_MIN = 150;
 const BACKLOG_MS = 100;
-const UPLOAD_SHARE_MIN = 0.95;
 /** A process that uses fewer cores than this has no thread that is always busy. */
 export const BUSY_CORES = 0.9;
 
@@ -67,26 +66,6 @@ export function isWarm(turns: readonly WarmUpTurn[], { totalS, inCaseS }: LoadTi
 /** Consumers with a backlog fetch many batches at once, which costs less CPU per byte than following the log's end. */
 export function hasBacklog(medianLatencyMs: number): boolean {
   return medianLatencyMs > BACKLOG_MS;
-}
-
-/** A backup that falls behind postpones its work, so the produce rate does not show its cost. */
-export function isBackupBehind(uploadRate: number, produceRate: number): boolean {
-  return !(uploadRate >= UPLOAD_SHARE_MIN * produceRate);
-}
-
-/** Chronik's turns with uncompressed batches of the size of the compressed ones. */
-export interface UncompressedRun {
-  readonly rate: number;
-  readonly nodeCores: number;
-  readonly generatorCores: number;
-}
-
-/**
- * Returns whether the disk keeps a compressed case from the target rate: even uncompressed batches stay below that
- * rate, although neither the node nor the load generator is short of CPU time.
- */
-export function isDiskLimited({ rate, nodeCores, generatorCores }: UncompressedRun, targetRate: number): boolean {
-  return rate < targetRate && nodeCores < BUSY_CORES && generatorCores < BUSY_CORES;
 }
 
 /** Repeats a turn while the host steals too much CPU time, at most {@link REPEATS_MAX} times. Returns the last one. */

@@ -3,35 +3,33 @@ import { execFile } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { formatNumber } from "../../shared/output.ts";
-import type { Target } from "../bench-cluster.ts";
+import { inTurnOrder } from "../../shared/turns.ts";
 import { watchOwnCores, watchSteal } from "../figures.ts";
 import type { BenchContext, Case } from "./cases.ts";
-import { DISK } from "./ceilings.ts";
+import type { Contender } from "./contenders.ts";
+import { DISK } from "./references.ts";
+import type { Turn, WarmUp } from "./results.ts";
 import { isWarm, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
-import type { Turn, WarmUp } from "./summary.ts";
 
 const WARM_UP_TURN_S = 2;
 /** Longer, because a JVM drifts slowly, and the open-loop producer takes a while to start. */
 const LONG_WARM_UP_TURN_S = 4;
-const CPU_CASE_S_MAX = 20;
+const OPEN_LOOP = { rounds: 1, seconds: 30 };
 /** A server below this fraction of a core has finished the background work of its turn. */
 const CALM_CORES = 0.25;
 const CALM_CHECK_MS = 200;
 const CALM_CHECKS_MAX = 10;
 
-/** Seconds of load on each cluster across cases. The key is `cpuMs`, which the contenders on one cluster share. */
-const loadSeconds = new WeakMap<Target["cpuMs"], number>();
+/** Seconds of load on each contender across cases. */
+const loadSeconds = new WeakMap<Contender, number>();
 
-export interface Contender extends Target {
-  /** Appended to the topic names of the cases. */
-  readonly suffix?: string;
+export interface Side extends Contender {
   /** Replaces the load of the cases. */
   readonly run?: Case["run"];
 }
 
 export interface Schedule extends BenchContext {
   readonly rounds: number;
-  readonly latencySeconds: number;
   /** Time limit for the warm-up of one contender in one case. */
   readonly warmUpSeconds: number;
 }
@@ -42,16 +40,16 @@ export interface Schedule extends BenchContext {
  */
 export async function measureCase(
   each: Case,
-  contenders: readonly Contender[],
+  contenders: readonly Side[],
   schedule: Schedule,
 ): Promise<{ turns: Turn[]; warmUps: WarmUp[] }> {
-  const { rounds, seconds } = durationsOf(each, schedule);
-  const take = (contender: Contender, forS: number, label: string): Promise<Turn> => {
+  const { rounds, seconds } = each.isOpenLoop ? OPEN_LOOP : schedule;
+  const take = (contender: Side, forS: number, label: string): Promise<Turn> => {
     return takeTurn(each, { contender, contenders, label }, { ...schedule, seconds: forS });
   };
   if (each.prepare !== undefined) {
     for (const contender of contenders) {
-      await each.prepare(contender, topicOf(each, contender));
+      await each.prepare(contender);
       await quiesce(contender);
     }
   }
@@ -62,9 +60,9 @@ export async function measureCase(
     const turnS = Math.min(seconds, isJvm(contender) || each.isOpenLoop ? LONG_WARM_UP_TURN_S : WARM_UP_TURN_S);
     const endMs = performance.now() + schedule.warmUpSeconds * 1000;
     const results: WarmUpTurn[] = [];
-    const earlierS = loadSecondsOf(contender);
+    const earlierS = loadSeconds.getOrInsert(contender, 0);
     const isSettled = (): boolean => {
-      const totalS = loadSecondsOf(contender);
+      const totalS = loadSeconds.getOrInsert(contender, 0);
       return !needsWarmUp || isWarm(results, { totalS, inCaseS: totalS - earlierS });
     };
     while (!isSettled() && performance.now() < endMs) {
@@ -75,16 +73,12 @@ export async function measureCase(
   const settled = contenders.filter(({ name }) => warmUps.some((own) => own.contender === name && own.isSettled));
   const turns: Turn[] = [];
   for (let round = 1; round <= rounds; round++) {
-    for (const contender of round % 2 === 1 ? settled : settled.toReversed()) {
+    for (const contender of inTurnOrder(settled, round - 1)) {
       const label = (repeat: number) => `round ${round} of ${rounds}${repeat > 0 ? `, repeat ${repeat}` : ""}`;
       turns.push(await repeatIfStolen((repeat) => take(contender, seconds, label(repeat))));
     }
   }
   return { turns, warmUps };
-}
-
-function loadSecondsOf({ cpuMs }: Contender): number {
-  return loadSeconds.get(cpuMs) ?? 0;
 }
 
 function isJvm({ compilerMs }: Contender): boolean {
@@ -97,16 +91,8 @@ function toWarmUpTurn({ value, latency, cpuSPerGb, compilerShare }: Turn): WarmU
   return { figures, ...(compilerShare !== undefined && { compilerShare }) };
 }
 
-function durationsOf(
-  { isOpenLoop, unit }: Case,
-  { rounds, seconds, latencySeconds }: Schedule,
-): { rounds: number; seconds: number } {
-  if (!isOpenLoop) return { rounds, seconds };
-  return { rounds: 1, seconds: unit === "CPU s" ? Math.min(latencySeconds, CPU_CASE_S_MAX) : latencySeconds };
-}
-
 interface TurnOptions {
-  readonly contender: Contender;
+  readonly contender: Side;
   readonly contenders: readonly Contender[];
   /** Names the turn in the progress output. */
   readonly label: string;
@@ -118,9 +104,8 @@ async function takeTurn(
   context: BenchContext,
 ): Promise<Turn> {
   context.signal.throwIfAborted();
-  // A contender with a suffix shares its processes with another one.
   const idle = contenders
-    .filter(({ suffix, cpuMs }) => suffix === undefined && cpuMs !== contender.cpuMs)
+    .filter((other) => other !== contender)
     .map((other) => ({ name: other.name, cores: watchCores(other) }));
   const collectorMs = contender.collectorMs?.();
   const cpuMs = contender.cpuMs();
@@ -128,13 +113,13 @@ async function takeTurn(
   const stolen = watchSteal();
   const ownCores = watchOwnCores();
   const startMs = performance.now();
-  const result = await (contender.run ?? each.run)(contender, context, topicOf(each, contender));
+  const result = await (contender.run ?? each.run)(contender, context);
   const { value, bytes, records, latency } = result;
   const generatorCores = ownCores();
   const usedMs = contender.cpuMs() - cpuMs;
   // A turn can end early, and the time beyond its duration is mostly the startup of a client.
   const loadS = Math.min(result.loadS ?? context.seconds, (performance.now() - startMs) / 1000);
-  loadSeconds.set(contender.cpuMs, loadSecondsOf(contender) + loadS);
+  loadSeconds.set(contender, loadSeconds.getOrInsert(contender, 0) + loadS);
   const turn: Turn = {
     case: each.name,
     contender: contender.name,
@@ -159,7 +144,7 @@ async function takeTurn(
 }
 
 /** Waits briefly for a server's background work and flushes dirty pages, so that neither falls into the next turn. */
-async function quiesce(target: Target): Promise<void> {
+async function quiesce(target: Contender): Promise<void> {
   for (let check = 0; check < CALM_CHECKS_MAX; check++) {
     const cores = watchCores(target);
     await sleep(CALM_CHECK_MS);
@@ -169,12 +154,8 @@ async function quiesce(target: Target): Promise<void> {
 }
 
 /** Returns a function that reports how many cores the target has used on average since this call. */
-function watchCores(target: Target): () => number {
+function watchCores(target: Contender): () => number {
   const cpuMs = target.cpuMs();
   const startMs = performance.now();
   return () => (target.cpuMs() - cpuMs) / (performance.now() - startMs);
-}
-
-function topicOf({ topic }: Case, { suffix = "" }: Contender): string {
-  return `${topic.name}${suffix}`;
 }
