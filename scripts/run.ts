@@ -162,12 +162,12 @@ const commands: Record<string, () => void> = {
       console.error(`--${swallowed} is not an option; run npm run release -- ${swallowed}`);
       process.exit(2);
     }
-    if (action === "switch-to-npm") return runReleaseTool("switch-to-npm.mjs");
+    if (action === "switch-to-npm") return runReleaseTool("switch-to-npm.ts");
     turbo("build");
-    if (action === "pack") return runReleaseTool("pack.mjs");
-    if (action !== "check") return runReleaseTool("publish.mjs", rest);
-    exclusively(() => runReleaseTool("check-packages.mjs"));
-    runReleaseTool("rehearsal/main.mjs", args);
+    if (action === "pack") return runReleaseTool("pack.ts");
+    if (action !== "check") return runReleaseTool("publish.ts", rest);
+    exclusively(() => runReleaseTool("check-packages.ts"));
+    runReleaseTool("rehearsal/main.ts", args);
   },
   /** Reached if no known check is named. */
   verify() {
@@ -206,7 +206,7 @@ const commands: Record<string, () => void> = {
     runSource("tools/compat/registry/main.ts", rest);
   },
   console() {
-    foreground(join(root, "tools/checks/console.mjs"), rest);
+    foreground(join(root, "tools/checks/console.ts"), rest);
   },
   runtimes() {
     foreground(join(root, "tools/compat/runtimes/main.mjs"), rest);
@@ -216,7 +216,7 @@ const commands: Record<string, () => void> = {
     foreground(join(root, "tools/compat/windows/main.mjs"), rest);
   },
   tests() {
-    foreground(join(root, "tools/checks/all-tests.mjs"), rest);
+    foreground(join(root, "tools/checks/all-tests.ts"), rest);
   },
   "raft:fuzz"() {
     foreground("tools/fuzz/raft/main.ts", rest);
@@ -233,7 +233,7 @@ const commands: Record<string, () => void> = {
     run("vitest", ["run", ...generators, ...rest]);
   },
   examples() {
-    run("node", [join(root, "tools/docs/examples/main.mjs"), ...rest]);
+    run("node", [join(root, "tools/docs/examples/main.ts"), ...rest]);
   },
   upgrade() {
     turbo("build", ...["server", "queue", "simulator"].map((name) => `--filter=@chronik/${name}`));

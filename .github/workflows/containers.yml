@@ -104,4 +104,4 @@ jobs:
           name: image-amd64
           path: ${{ runner.temp }}
       - run: docker load --input "$RUNNER_TEMP/amd64.tar" && docker tag chronik:amd64 chronik
-      - run: node tools/release/containers/test-recipes.mjs
+      - run: node tools/release/containers/test-recipes.ts

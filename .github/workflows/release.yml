@@ -35,7 +35,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version-file: .node-version
-      - run: node tools/release/check-tag.mjs "$GITHUB_REF_NAME"
+      - run: node tools/release/check-tag.ts "$GITHUB_REF_NAME"
       - name: Derive the version, and the owner's name in the lower case that registries require
         id: names
         run: |
@@ -77,7 +77,7 @@ jobs:
           node-version-file: .node-version
       - uses: actions/configure-pages@v6
         id: pages
-      - run: node site/main.mjs build
+      - run: node site/main.ts build
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}/
           REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
@@ -143,7 +143,7 @@ jobs:
         env:
           GITHUB_TOKEN: ${{ github.token }}
         run: |
-          exists="$(node tools/release/oci-exists.mjs https://ghcr.io "$OWNER/chronik" "$VERSION")"
+          exists="$(node tools/release/oci-exists.ts https://ghcr.io "$OWNER/chronik" "$VERSION")"
           echo "exists=$exists"
           if [ "$exists" = false ]; then
             for architecture in amd64 arm64; do
@@ -195,7 +195,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version-file: .node-version
-      - run: node tools/release/github-releases.mjs
+      - run: node tools/release/github-releases.ts
         env:
           GITHUB_TOKEN: ${{ github.token }}
 
@@ -229,7 +229,7 @@ jobs:
         env:
           GITHUB_TOKEN: ${{ github.token }}
         run: |
-          exists="$(node tools/release/oci-exists.mjs https://ghcr.io "$OWNER/chronik" "$VERSION")"
+          exists="$(node tools/release/oci-exists.ts https://ghcr.io "$OWNER/chronik" "$VERSION")"
           echo "exists=$exists"
           if [ "$exists" = false ]; then
             docker buildx imagetools create --tag "$IMAGE:$VERSION" "$IMAGE:$VERSION-amd64" "$IMAGE:$VERSION-arm64"
@@ -268,7 +268,7 @@ jobs:
         env:
           GITHUB_TOKEN: ${{ github.token }}
         run: |
-          exists="$(node tools/release/oci-exists.mjs https://ghcr.io "$OWNER/charts/chronik" "$VERSION")"
+          exists="$(node tools/release/oci-exists.ts https://ghcr.io "$OWNER/charts/chronik" "$VERSION")"
           echo "exists=$exists"
           if [ "$exists" = false ]; then
             helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GITHUB_TOKEN"

@@ -12,9 +12,8 @@ resources:
   - service.yaml
   - statefulset.yaml
   - disruption-budget.yaml
-configMapGenerator:
-  - name: chronik-scripts
-    files: [pre-stop.mjs]
+  # The script of the preStop hook, which the Helm chart uses too.
+  - ../helm/chronik/scripts
 labels:
   - pairs:
       app.kubernetes.io/part-of: chronik

@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
-
-// The release scripts have no type declarations.
-const { absoluteLinks } = await import(new URL("absolute-links.mjs", import.meta.url).href);
+import { absoluteLinks } from "./absolute-links.ts";
 
 const repository = { url: "https://example.com/owner/chronik", commit: "abc123" };
 const BLOB = `${repository.url}/blob/abc123`;

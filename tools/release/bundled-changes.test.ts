@@ -4,9 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
-
-// The release scripts have no type declarations.
-const { hasFullHistory, missingReleases } = await import(new URL("bundled-changes.mjs", import.meta.url).href);
+import { hasFullHistory, missingReleases } from "./bundled-changes.ts";
 
 let repository: string;
 
@@ -90,8 +88,8 @@ test("a shallow clone and a copy inside another repository lack the history", ()
 });
 
 /** Returns the short names of the packages that lack a release. */
-function unreleased(releases: object[] = []): string[] {
-  return missingReleases(repository, releases).map((message: string) => /^@chronik\/(\S+)/.exec(message)![1]);
+function unreleased(releases: { name: string; type: string }[] = []): string[] {
+  return missingReleases(repository, releases).map((message: string) => /^@chronik\/(\S+)/.exec(message)![1]!);
 }
 
 function uses(...names: string[]): Record<string, string> {

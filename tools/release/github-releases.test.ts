@@ -36,7 +36,7 @@ test("a rerun creates the releases that a failed run has left out, each once", a
     GITHUB_TOKEN: "secret",
     REPOSITORY_URL: "https://example.com/owner/chronik",
   };
-  const run = () => promisify(execFile)(process.execPath, [join(import.meta.dirname, "github-releases.mjs")], { env });
+  const run = () => promisify(execFile)(process.execPath, [join(import.meta.dirname, "github-releases.ts")], { env });
 
   await expect(run()).rejects.toThrow("returned 502");
   releasesMax = Number.POSITIVE_INFINITY;

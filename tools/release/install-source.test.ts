@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { INSTALL_FROM_CLONE, installingFromNpm, pagesInstallingFromClone, trackedPages } from "./install-source.mjs";
+import { INSTALL_FROM_CLONE, installingFromNpm, pagesInstallingFromClone, trackedPages } from "./install-source.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const PAGES = trackedPages(ROOT);

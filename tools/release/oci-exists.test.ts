@@ -32,7 +32,7 @@ async function ask(statuses: { token: number; manifest: number }): Promise<strin
   onTestFinished(() => void server.close());
   await once(server, "listening");
   const registry = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const args = [join(import.meta.dirname, "oci-exists.mjs"), registry, "owner/chronik", "1.2.3"];
+  const args = [join(import.meta.dirname, "oci-exists.ts"), registry, "owner/chronik", "1.2.3"];
   const env = { GITHUB_ACTOR: "user", GITHUB_TOKEN: "secret" };
   return (await promisify(execFile)(process.execPath, args, { env })).stdout;
 }

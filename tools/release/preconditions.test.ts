@@ -3,10 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-
-// The release scripts have no type declarations.
-const { checkoutProblems, tagProblems } = await import(new URL("preconditions.mjs", import.meta.url).href);
-const { releasedRepository } = await import(new URL("repository.mjs", import.meta.url).href);
+import { checkoutProblems, tagProblems } from "./preconditions.ts";
+import { releasedRepository } from "./repository.ts";
 
 let checkout: string;
 

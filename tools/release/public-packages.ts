@@ -3,14 +3,21 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../scripts/bootstrap.ts";
 
+type Strings = Readonly<Record<string, string>>;
+
 /** The members of a `package.json` that the tools read. */
 export interface Manifest {
   readonly name: string;
   readonly version: string;
   readonly description: string;
   readonly private?: boolean;
-  readonly exports: Readonly<Record<string, { readonly source: string }>>;
-  readonly dependencies?: Readonly<Record<string, string>>;
+  readonly bin?: Strings;
+  readonly exports: Readonly<Record<string, { readonly source: string; readonly require?: unknown }>>;
+  readonly scripts?: Strings;
+  readonly dependencies?: Strings;
+  readonly devDependencies?: Strings;
+  readonly publishConfig?: { readonly exports?: object };
+  readonly "size-limit"?: unknown;
 }
 
 export function readManifest(directory: string): Manifest {

@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
-const programNamed = (name: string) => fileURLToPath(new URL(`guest/${name}.mjs`, import.meta.url));
+const programNamed = (name: string) => fileURLToPath(new URL(`guest/${name}.ts`, import.meta.url));
 
 interface Seen {
   readonly before: object;

@@ -56,7 +56,7 @@ describe("the manual", () => {
     ["`npm run verify gone`", "there is no npm run verify gone"],
     ["`npm run verify build`", "there is no npm run verify build"],
     ["`npm run wal:crash`", "there is no npm run wal:crash"],
-    ["`node site/main.mjs gone`", "node site/main.mjs does not know gone"],
+    ["`node site/main.ts gone`", "node site/main.ts does not know gone"],
     ["`npm run verify wal:crash -- --gone`", "npm run verify wal:crash does not know --gone"],
     ["`npm run chaos -- gone`", "npm run chaos does not know gone"],
     ["`npm run bench -- gone`", "there is no benchmark gone"],

@@ -4,7 +4,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { fileURLToPath } from "node:url";
 import type { Cluster } from "../src/cluster.ts";
 
-const CLIENT = fileURLToPath(new URL("./control-client.mjs", import.meta.url));
+const CLIENT = fileURLToPath(new URL("./control-client.ts", import.meta.url));
 
 /** What to do for each command, by its name. The command fails if its function does. */
 export type Actions = Record<string, (nodeId: number) => unknown>;

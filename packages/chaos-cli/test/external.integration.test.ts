@@ -113,7 +113,7 @@ it("changes nothing without confirmation, or if the scenario, the file or the cl
   };
   const plan = await expectRejected("add --yes", "cold", actions);
   expect(plan).toContain("cold kills ALL nodes at once");
-  expect(plan).toMatch(/kill +\S+ \S+control-client.mjs \d+ kill 3\n/);
+  expect(plan).toMatch(/kill +\S+ \S+control-client.ts \d+ kill 3\n/);
   const { report } = await chaos("cold --yes", actions, { nodes: [0, 1, 2] });
   expect(report).toMatchObject({ passed: false, failure: "setup", error: expect.stringContaining("live brokers") });
   for (const name of ["schemas", "queue"]) await expectRejected("needs Chronik", `${name} --yes`, actions);

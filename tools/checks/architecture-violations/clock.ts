@@ -1,4 +1,4 @@
-// Deliberate violations: ../architecture.mjs must detect each of these imports. Nothing else reads this directory.
+// Deliberate violations: ../architecture.ts must detect each of these imports. Nothing else reads this directory.
 import { readFileSync } from "node:fs";
 import * as wal from "../../../packages/wal/src/ports.ts";
 import { cycle } from "./cycle.ts";

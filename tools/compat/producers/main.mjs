@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { root } from "../../../scripts/bootstrap.ts";
 import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.ts";
-import { codeBlocks } from "../../docs/examples/markdown.mjs";
-import { pack } from "../../docs/examples/pack.mjs";
-import { runCommand } from "../../docs/examples/steps.mjs";
+import { codeBlocks } from "../../docs/examples/markdown.ts";
+import { pack } from "../../docs/examples/pack.ts";
+import { runCommand } from "../../docs/examples/steps.ts";
 import { findPackage, KAFKA_CORE } from "../clients/node-clients.mjs";
 
 const USAGE = `Usage: npm run verify producers -- [options]

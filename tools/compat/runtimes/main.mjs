@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from "node:path";
 import { root, toolEnvironment } from "../../../scripts/bootstrap.ts";
 import { BUN_VERSION, DENO_VERSION, installNpm, NPM_VERSION } from "../../../scripts/runtimes.ts";
 import { exitWithUsageError, parseFlags } from "../../command.ts";
-import { runProgram, Steps } from "../../docs/examples/steps.mjs";
+import { runProgram, Steps } from "../../docs/examples/steps.ts";
 import { bunCommand, denoCommand, OFFLINE } from "./bun-and-deno.mjs";
 
 const HELP = `npm run verify runtimes -- [--only <runtime>]…
@@ -53,7 +53,7 @@ async function checkNpm() {
 async function runJobs([program, ...args]) {
   await runProgram(process.execPath, ["scripts/run.ts", "build"], { cwd: root });
   // In the queue's directory, where both packages resolve to their builds.
-  const file = join(root, "packages/queue/test/runtime-check.mjs");
+  const file = join(root, "packages/queue/test/runtime-check.ts");
   const output = await runProgram(program, [...args, file], { env: { ...process.env, ...OFFLINE } });
   // A runtime may also exit with code 0 because nothing keeps it alive.
   if (output !== "passed\n") throw new Error(`the program printed:\n${output}`);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runCommand } from "../../docs/examples/steps.mjs";
+import { runCommand } from "../../docs/examples/steps.ts";
 
 const COMMAND =
   "npx chronik-simulate shop/api.cjs --input shop/requests.jsonl --postgres shop/schema.sql " +

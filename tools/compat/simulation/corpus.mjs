@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { runCommand } from "../../docs/examples/steps.mjs";
+import { runCommand } from "../../docs/examples/steps.ts";
 import { inParallel } from "./project.mjs";
 
 const BUG_SEEDS = 100;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.ts";
-import { Steps } from "../../docs/examples/steps.mjs";
+import { Steps } from "../../docs/examples/steps.ts";
 import { checkCommand } from "./command.mjs";
 import { checkComparison, checkCorpus } from "./corpus.mjs";
 import { checkNest } from "./nest.mjs";

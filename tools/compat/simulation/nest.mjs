@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { runCommand } from "../../docs/examples/steps.mjs";
+import { runCommand } from "../../docs/examples/steps.ts";
 
 const REPEATED_SEEDS = 5;
 const MEBIBYTE = 2 ** 20;

@@ -2,8 +2,8 @@
 import { cpSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { pack } from "../../docs/examples/pack.mjs";
-import { runCommand } from "../../docs/examples/steps.mjs";
+import { pack } from "../../docs/examples/pack.ts";
+import { runCommand } from "../../docs/examples/steps.ts";
 
 export const CLIENTS = ["kafkajs", "@platformatic/kafka"];
 

@@ -1,7 +1,7 @@
 // Checks that a seed's trace depends neither on the operating system process nor on the seeds that ran before it.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { runCommand } from "../../docs/examples/steps.mjs";
+import { runCommand } from "../../docs/examples/steps.ts";
 import { CLIENTS, fileName, inParallel } from "./project.mjs";
 
 const ORDERS = ["ascending", "descending"];

@@ -1,7 +1,7 @@
 // Runs project/suite.cjs under each test runner with each client, and compiles a TypeScript caller.
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runCommand } from "../../docs/examples/steps.mjs";
+import { runCommand } from "../../docs/examples/steps.ts";
 import { CLIENTS, fileName, inParallel } from "./project.mjs";
 
 const TIMEOUT_MS = 300_000;

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { runCommand, runProgram, userEnvironment } from "../../docs/examples/steps.mjs";
+import { runCommand, runProgram, userEnvironment } from "../../docs/examples/steps.ts";
 import { extract, ROOT } from "./history.ts";
 import { type Release, supports } from "./releases.ts";
 

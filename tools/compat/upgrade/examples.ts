@@ -1,7 +1,7 @@
 /** Runs a release's example, unchanged, with the current packages. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runCommand } from "../../docs/examples/steps.mjs";
+import { runCommand } from "../../docs/examples/steps.ts";
 import { type Build, npmInstall } from "./builds.ts";
 import { extract } from "./history.ts";
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { git } from "../../release/git.mjs";
+import { git } from "../../release/git.ts";
 import { requireHistory } from "./history.ts";
 
 test("a shallow clone is rejected with the command that completes it", ({ onTestFinished }) => {

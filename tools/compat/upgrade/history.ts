@@ -2,8 +2,8 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { runProgram } from "../../docs/examples/steps.mjs";
-import { git } from "../../release/git.mjs";
+import { runProgram } from "../../docs/examples/steps.ts";
+import { git } from "../../release/git.ts";
 
 export const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 

@@ -1,7 +1,7 @@
 /** Incompatibilities that show that the checks can fail. A build that has one still works with its own data. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runProgram } from "../../docs/examples/steps.mjs";
+import { runProgram } from "../../docs/examples/steps.ts";
 import type { Build } from "./builds.ts";
 import { LOWER_LEVEL_RELEASE, RELEASES, type Release } from "./releases.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
-import { Steps } from "../../docs/examples/steps.mjs";
+import { Steps } from "../../docs/examples/steps.ts";
 import { type Build, buildRelease, packCheckout } from "./builds.ts";
 import { type Check, checksOf, PARTS } from "./checks.ts";
 import { ROOT, requireHistory } from "./history.ts";

@@ -1,4 +1,4 @@
-<!-- The project in which test-recipes.mjs runs the Testcontainers recipe for Java. -->
+<!-- The project in which test-recipes.ts runs the Testcontainers recipe for Java. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>chronik</groupId>

@@ -3,9 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-
-// The release scripts have no type declarations.
-const { confineToLoopback } = await import(new URL("loopback.mjs", import.meta.url).href);
+import { confineToLoopback } from "./loopback.ts";
 
 const LOCAL = "http://127.0.0.1:4873/";
 const OTHER = "https://registry.example.com/";

@@ -113,10 +113,3 @@ it("statefulset.yaml configures initial voters, and additional replicas join the
   expect(fourth.config).toMatchObject({ nodeId: 3, voters: { size: 0 } });
   expect(fourth.config.broker.peering.address).toEqual({ host: "chronik-3.chronik", port: 9192 });
 });
-
-it("the manifests and the chart have the same preStop hook", () => {
-  const [manifests, chart] = ["kubernetes", "helm/chronik/scripts"].map((directory) =>
-    readFileSync(join(DEPLOY, directory, "pre-stop.mjs"), "utf8"),
-  );
-  expect(manifests).toBe(chart);
-});

@@ -22,7 +22,7 @@ const timeline: Timeline = {
 test("the committed script matches its sources", () => {
   const directory = mkdtempSync(join(tmpdir(), "chronik-report-script-"));
   try {
-    const generator = fileURLToPath(new URL("../../scripts/generate-report-script.mjs", import.meta.url));
+    const generator = fileURLToPath(new URL("../../scripts/generate-report-script.ts", import.meta.url));
     execFileSync(process.execPath, [generator, directory], { stdio: "pipe" });
     const committed = fileURLToPath(new URL("generated/report-script.ts", import.meta.url));
     // Compare first, because a failing toBe would print both scripts.

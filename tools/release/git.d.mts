@@ -1,1 +1,0 @@
-export function git(cwd: string, ...args: string[]): string;
