@@ -3,7 +3,6 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { cruise, type ICruiseResult, type IModule } from "dependency-cruiser";
-import extractTSConfig from "dependency-cruiser/config-utl/extract-ts-config";
 import { root } from "../../scripts/bootstrap.ts";
 import { layerRules, type Rule, rules } from "./import-rules.ts";
 
@@ -80,7 +79,6 @@ async function violationsIn(
     directories,
     { ...rules.options, ruleSet, validate: true, maxDepth },
     rules.options.enhancedResolveOptions,
-    { tsConfig: extractTSConfig(join(root, "tsconfig.base.json")) },
   );
   const { summary, modules } = result.output as ICruiseResult;
   const violations = [...summary.violations, ...findCycles(modules)];

@@ -383,7 +383,6 @@ export const rules: { forbidden: Rule[]; options: ICruiseOptions } = {
     skipAnalysisNotInRules: true,
     tsPreCompilationDeps: true,
     detectJSDocImports: false,
-    tsConfig: { fileName: "tsconfig.base.json" },
     enhancedResolveOptions: {
       exportsFields: ["exports"],
       conditionNames: ["source", "import", "node", "default"],
