@@ -1,6 +1,7 @@
 import type { ServerError } from "@chronik/common";
 import { invalidSetting } from "@chronik/credentials";
-import { type JavaRegex, translateJavaRegex } from "./java-regex.ts";
+import type { RE2JS } from "re2js";
+import { compileJavaRegex, isMatchedAsInJava } from "./java-regex.ts";
 
 /** Maps a certificate's distinguished name to a user name. Returns undefined if no rule matches. */
 export type PrincipalRules = (distinguishedName: string) => string | undefined;
@@ -18,6 +19,8 @@ export function parsePrincipalRules(text: string): PrincipalRules {
   const rules = [...split(text)];
   return (name) => {
     for (const rule of rules) {
+      // Skipping the rule instead could let a later one grant an identity that Kafka would not.
+      if (rule !== keepName && !isMatchedAsInJava(name)) return undefined;
       const user = rule(name);
       if (user !== undefined) return user;
     }
@@ -35,30 +38,32 @@ function* split(text: string): Iterable<PrincipalRules> {
     if (found === null || !end.test(rest))
       throw problem(`"${rest.slice(at)}" does not begin with DEFAULT or RULE:pattern/replacement/[LU]`);
     const [, isDefault, pattern, replacement, letters] = found;
-    yield isDefault ? (name) => name : replacing(pattern!, replacement!, letters!);
+    yield isDefault ? keepName : replacing(pattern!, replacement!, letters!);
     at = end.lastIndex;
   }
 }
 
+function keepName(name: string): string {
+  return name;
+}
+
 function replacing(pattern: string, replacement: string, letters: string): PrincipalRules {
-  const regex = translate(pattern);
+  const regex = compile(pattern);
   const parts = parseReplacement(replacement, regex);
-  const whole = new RegExp(`^(?:${regex.source})$`, "u");
-  const every = new RegExp(regex.source, "gu");
   return (name) => {
-    if (!whole.test(name)) return undefined;
-    const user = name.replace(every, (match: string, ...rest: unknown[]) => {
-      const groups = rest.at(-1) as Readonly<Record<string, string | undefined>>;
-      return parts.map((part) => (typeof part === "string" ? part : part === 0 ? match : groups[`g${part}`])).join("");
-    });
+    if (!regex.matches(name)) return undefined;
+    const matcher = regex.matcher(name);
+    const user = matcher.replaceAll((...groups: unknown[]) =>
+      parts.map((part) => (typeof part === "string" ? part : groups[part])).join(""),
+    );
     if (letters === "L") return user.toLowerCase();
     return letters === "U" ? user.toUpperCase() : user;
   };
 }
 
-function translate(pattern: string): JavaRegex {
+function compile(pattern: string): RE2JS {
   try {
-    return translateJavaRegex(pattern);
+    return compileJavaRegex(pattern);
   } catch (cause) {
     if (!(cause instanceof SyntaxError)) throw cause;
     throw problem(`cannot use the Java regular expression "${pattern}": ${cause.message}`, cause);
@@ -69,26 +74,23 @@ function translate(pattern: string): JavaRegex {
  * Splits a replacement into literal text and group numbers. In Java's syntax, `$1` and `${name}` refer to groups, and a
  * backslash escapes the next character.
  */
-function parseReplacement(replacement: string, regex: JavaRegex): readonly (string | number)[] {
+function parseReplacement(replacement: string, regex: RE2JS): readonly (string | number)[] {
   const invalid = (reason: string) => problem(`cannot use the replacement "${replacement}": ${reason}`);
+  const groupCount = regex.groupCount();
+  const groupNames = new Map(Object.entries(regex.namedGroups()));
   // Kafka treats one reference to a missing group as text, provided that the pattern has groups.
-  let allowsMissingGroup = regex.groupCount > 0;
+  let allowsMissingGroup = groupCount > 0;
   const tokens = replacement.matchAll(/\\(.)|\$(\d+)|\$\{(\w+)\}|./gsu);
   return [...tokens].flatMap(([written, escaped, digits = "", name]) => {
     if (written === "$") throw invalid("$ must be followed by a group number or {name}; write \\$ for a dollar sign");
     if (!written.startsWith("$")) return [escaped ?? written];
     let length = 1;
-    while (length < digits.length && Number(digits.slice(0, length + 1)) <= regex.groupCount) length++;
-    const group = name === undefined ? Number(digits.slice(0, length)) : regex.groupNames.get(name);
-    if (group === undefined || group > regex.groupCount) {
+    while (length < digits.length && Number(digits.slice(0, length + 1)) <= groupCount) length++;
+    const group = name === undefined ? Number(digits.slice(0, length)) : groupNames.get(name);
+    if (group === undefined || group > groupCount) {
       if (group === undefined || !allowsMissingGroup) throw invalid(`the pattern has no group ${written}`);
       allowsMissingGroup = false;
       return [written];
-    }
-    if (regex.unreliableGroups.has(group)) {
-      throw invalid(
-        `${written} is not supported, because its group is inside a repetition, lookaround or atomic group`,
-      );
     }
     return [group, digits.slice(length)];
   });
