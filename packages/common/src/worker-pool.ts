@@ -41,7 +41,12 @@ interface Task<Job, Result> {
   readonly done: (result: Result) => void;
 }
 
-/** Runs jobs on worker threads, which are started on demand and do not keep the process alive. */
+/**
+ * Runs jobs on worker threads, which are started on demand.
+ *
+ * A job is copied only when a thread has a slot for it, so waiting jobs take no extra memory. `piscina` needs the copy
+ * when the job is submitted, and cannot be bundled.
+ */
 export class WorkerPool<Job, Result> {
   readonly #options: WorkerPoolOptions<Job, Result>;
   /** The tasks in flight on each thread, oldest first. */

@@ -34,7 +34,7 @@ export const FUZZ_HELP = `Run simulated Raft groups over a range of seeds, and c
   --seeds N          Run N seeds (default ${FUZZ_SEEDS})
   --from S           Start at seed S (default 1)
   --minutes M        Run for M minutes instead of --seeds
-  --jobs J           Use J worker processes (default: one per core)
+  --jobs J           Use J worker threads (default: one per core)
   --seed S           Run only this seed and print its hash
   --ms T             Inject faults for T simulated milliseconds per scenario (default 3000)
   --walks W          Run W untimed random walks before each scenario (default 25)

@@ -8,7 +8,7 @@ import { Tally } from "./tally.ts";
 import { timeline } from "./timeline.ts";
 import type { SeedJob, SeedReply } from "./worker.ts";
 
-/** The script that the pool's worker processes run. */
+/** The script that the pool's worker threads run. */
 export const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
 const PROGRESS_MS = 5_000;
 /** A seed normally takes about 30 ms. One that takes this long is stuck in a loop. */
@@ -179,7 +179,7 @@ class Fuzzing {
   }
 }
 
-/** The result for a seed whose worker process died. */
+/** The result for a seed whose worker thread died. */
 function lost(seed: number, why: string): SeedResult {
   const failure = { part: "process", message: why, stack: why, events: [] };
   return { seed, hash: "", marks: [], simulatedMs: 0, history: "unknown", failure };

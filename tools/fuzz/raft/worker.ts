@@ -1,12 +1,11 @@
-import { serve } from "@chronik/testkit/worker";
 import { runSeed, type SeedOptions, type SeedResult } from "../../../packages/raft-core/test/simulation/run-seed.ts";
 
 /*
- * Worker process that runs seeds. With a parent, it receives them over IPC. Started directly, for example on another
- * Node version, it prints the hashes of the seeds named in its argument.
+ * The worker that runs seeds. Started directly, for example on another runtime, it prints the hashes of the seeds named
+ * in its argument.
  */
 
-/** A job from the parent process. */
+/** A job from the pool. */
 export interface SeedJob {
   readonly seed: number;
   readonly options: SeedOptions;
@@ -28,14 +27,12 @@ export interface HashesJob {
   readonly options: SeedOptions;
 }
 
-if (process.send !== undefined) {
-  serve(runJob);
-} else if (process.argv[2] !== undefined) {
-  const { from, count, options } = JSON.parse(process.argv[2]) as HashesJob;
+if (import.meta.main) {
+  const { from, count, options } = JSON.parse(process.argv[2]!) as HashesJob;
   for (let seed = from; seed < from + count; seed++) console.log(`${seed} ${runSeed(seed, options).hash}`);
 }
 
-function runJob({ seed, options, recording = false, twice = false }: SeedJob): SeedReply {
+export default function runJob({ seed, options, recording = false, twice = false }: SeedJob): SeedReply {
   const result = runSeed(seed, options, recording);
   if (!twice) return { result };
   const { hash } = runSeed(seed, options, recording);

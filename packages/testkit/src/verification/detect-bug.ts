@@ -9,7 +9,7 @@ export interface DetectBugOptions<Task, Result> {
   readonly openFields?: boolean;
   /** Tasks to run in order until one detects the bug. */
   readonly tasks: readonly Task[];
-  /** Number of worker processes. Default: 1. */
+  /** Number of worker threads. Default: 1. */
   readonly jobs?: number;
   readonly taskMsMax: number;
   /** Whether a task that times out has detected the bug, as an endless loop. Default true. */

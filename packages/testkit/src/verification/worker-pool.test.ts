@@ -8,10 +8,12 @@ const directory = mkdtempSync(join(tmpdir(), "chronik-pool-"));
 const file = join(directory, "worker.mjs");
 writeFileSync(
   file,
-  `process.on("message", ({ number }) => {
+  `export default ({ number }) => {
      if (number === 3) process.exit(7);
-     if (number !== 4) process.send(number * 10);
-   });`,
+     if (number === 8) throw new Error("eight");
+     while (number === 4);
+     return number * 10;
+   };`,
 );
 afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -38,18 +40,21 @@ function poolOf(
   return { pool, results, lost };
 }
 
-test("every task completes once, with any number of processes", async () => {
+test("every task completes once, with any number of threads", async () => {
   const { pool, results, lost } = poolOf([1, 2, 5, 6, 7], { jobs: 2 });
   await pool.run();
   expect([...results].sort(([a], [b]) => a - b)).toEqual([1, 2, 5, 6, 7].map((number) => [number, number * 10]));
   expect(lost.size).toBe(0);
 });
 
-test("a task that kills its process is lost, but later tasks are not", async () => {
-  const { pool, results, lost } = poolOf([1, 3, 2], { jobs: 1 });
+test("a task that ends its thread or throws is lost, but later tasks are not", async () => {
+  const { pool, results, lost } = poolOf([1, 3, 8, 2], { jobs: 1 });
   await pool.run();
   expect([...results.keys()]).toEqual([1, 2]);
-  expect([...lost]).toEqual([[3, "its process exited with code 7"]]);
+  expect([...lost]).toEqual([
+    [3, expect.stringContaining("exited with code: 7")],
+    [8, expect.stringContaining("Error: eight")],
+  ]);
 });
 
 test("a task that never finishes is lost", async () => {

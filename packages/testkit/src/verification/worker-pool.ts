@@ -1,18 +1,15 @@
-import { type ChildProcess, fork } from "node:child_process";
+import type { ResourceLimits } from "node:worker_threads";
+import { Piscina } from "piscina";
 
-const WORKER_FLAGS = [
-  // Stack traces refer to the sources instead of the bundle.
-  "--enable-source-maps",
+const RESOURCE_LIMITS: ResourceLimits = {
   // Limits the memory of a run that leaks.
-  "--max-old-space-size=4096",
+  maxOldGenerationSizeMb: 4096,
   // Most allocations are short-lived. A larger young generation halves the garbage collection time.
-  "--max-semi-space-size=64",
-  // Every core already runs a worker, so background compilation costs more than it gains.
-  "--no-concurrent-recompilation",
-];
+  maxYoungGenerationSizeMb: 192,
+};
 
 export interface WorkerPoolOptions<Task, Result> {
-  /** A bundle that replies to each message with one message; see `serve`. */
+  /** A bundle whose default export runs a task and returns its result. */
   readonly file: string;
   readonly jobs: number;
   /** Timeout per task, in milliseconds. */
@@ -20,15 +17,14 @@ export interface WorkerPoolOptions<Task, Result> {
   /** Returns the next task, or undefined if there are no more. */
   readonly next: () => Task | undefined;
   readonly onResult: (task: Task, result: Result) => void;
-  /** Called if the worker exited or timed out, so the task has no result. Other tasks continue. */
+  /** Called if the task threw, exited or timed out, so the task has no result. Other tasks continue. */
   readonly onLost: (task: Task, why: string, isTimeout: boolean) => void;
 }
 
-/** A pool of worker processes that share tasks. Results do not depend on which worker runs a task. */
+/** Runs tasks on worker threads. Results do not depend on which worker runs a task. */
 export class WorkerPool<Task extends object, Result> {
   readonly #options: WorkerPoolOptions<Task, Result>;
-  readonly #running = new Set<ChildProcess>();
-  #stopped = false;
+  readonly #stopped = new AbortController();
 
   constructor(options: WorkerPoolOptions<Task, Result>) {
     this.#options = options;
@@ -41,57 +37,34 @@ export class WorkerPool<Task extends object, Result> {
 
   /** Starts no more tasks and aborts the running ones. */
   stop(): void {
-    this.#stopped = true;
-    for (const child of this.#running) child.kill("SIGKILL");
+    this.#stopped.abort();
   }
 
+  /** Each loop has its own thread, so that a task never spends its timeout waiting behind another. */
   async #work(): Promise<void> {
-    const { next, onResult, onLost, file } = this.#options;
-    let child: ChildProcess | null = null;
-    for (let task = next(); task !== undefined && !this.#stopped; task = next()) {
-      if (child === null) {
-        child = fork(file, {
-          serialization: "advanced",
-          execArgv: WORKER_FLAGS,
-          stdio: ["ignore", "inherit", "inherit", "ipc"],
-        });
-        this.#running.add(child);
+    const { next, onResult, onLost, file, taskMsMax } = this.#options;
+    const stopped = this.#stopped.signal;
+    const thread = new Piscina<Task, Result>({
+      filename: file,
+      minThreads: 1,
+      maxThreads: 1,
+      resourceLimits: RESOURCE_LIMITS,
+      // Stack traces refer to the sources instead of the bundle.
+      execArgv: ["--enable-source-maps"],
+      // A thread that blocks between tasks would hold back what it has printed.
+      atomics: "disabled",
+    });
+    try {
+      for (let task = next(); task !== undefined && !stopped.aborted; task = next()) {
+        const timeout = AbortSignal.timeout(taskMsMax);
+        const [outcome] = await Promise.allSettled([thread.run(task, { signal: AbortSignal.any([stopped, timeout]) })]);
+        if (stopped.aborted) break;
+        if (outcome.status === "fulfilled") onResult(task, outcome.value);
+        else if (timeout.aborted) onLost(task, `timed out after ${taskMsMax / 1000} s`, true);
+        else onLost(task, `its thread failed: ${outcome.reason?.stack ?? outcome.reason}`, false);
       }
-      const outcome = await runTask<Task, Result>(child, task, this.#options.taskMsMax);
-      if (this.#stopped) break;
-      if ("result" in outcome) {
-        onResult(task, outcome.result);
-      } else {
-        child.kill("SIGKILL");
-        this.#running.delete(child);
-        child = null;
-        onLost(task, outcome.why, outcome.isTimeout === true);
-      }
+    } finally {
+      await thread.destroy();
     }
-    child?.kill("SIGKILL");
-    if (child !== null) this.#running.delete(child);
   }
-}
-
-type Outcome<Result> = { readonly result: Result } | { readonly why: string; readonly isTimeout?: boolean };
-
-function runTask<Task extends object, Result>(
-  child: ChildProcess,
-  task: Task,
-  msMax: number,
-): Promise<Outcome<Result>> {
-  return new Promise((resolve) => {
-    const end = (outcome: Outcome<Result>) => {
-      clearTimeout(timer);
-      child.off("message", onMessage).off("exit", exited).off("error", failed);
-      resolve(outcome);
-    };
-    const onMessage = (result: unknown) => end({ result: result as Result });
-    const exited = (code: number | null, signal: string | null) =>
-      end({ why: `its process exited with ${signal ?? `code ${code}`}` });
-    const failed = (error: Error) => end({ why: `its process failed: ${error.message}` });
-    const timer = setTimeout(() => end({ why: `timed out after ${msMax / 1000} s`, isTimeout: true }), msMax);
-    child.on("message", onMessage).on("exit", exited).on("error", failed);
-    child.send(task);
-  });
 }

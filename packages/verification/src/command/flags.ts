@@ -51,7 +51,7 @@ export const HELP = `Run simulated clusters with injected faults.
 
   npm run sim -- --seeds 200             Run seeds 1 to 200 on all cores
       --from <seed>                      Start at this seed
-      --jobs <n>                         Use this many processes
+      --jobs <n>                         Use this many threads
       --minutes <m>                      Run seeds for this long, with or without --seeds
       --twice                            Run each seed twice to check determinism
       --until-violation                  Stop at the first violation

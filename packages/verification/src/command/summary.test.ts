@@ -23,7 +23,7 @@ describe("Summary", () => {
     expect(text).toContain("        4  one");
     expect(text).toContain("not reached: 1\n           two");
     expect(text).toContain("2 seeds, 1 violations; 4 faults, 6 records acknowledged, 8 consumed");
-    expect(text).toContain("3 simulated seconds in 1.0 s: 3 per second (2 for each of 2 processes), 8 per CPU second");
+    expect(text).toContain("3 simulated seconds in 1.0 s: 3 per second (2 for each of 2 threads), 8 per CPU second");
     expect(text).toContain("violated by seeds 2: the log ends");
     expect(summary.ok).toBe(false);
   });

@@ -120,7 +120,7 @@ export class Summary {
         : []),
       `${this.#backup.seeds} seeds with a backup: ${this.#backup.records} records restored`,
       `${simulatedS.toFixed(0)} simulated seconds in ${wallS.toFixed(1)} s: ${rate.toFixed(0)} per second ` +
-        `(${(rate / jobs).toFixed(0)} for each of ${jobs} processes), ` +
+        `(${(rate / jobs).toFixed(0)} for each of ${jobs} threads), ` +
         `${(this.#simulatedMs / this.#cpuMs).toFixed(0)} per CPU second`,
     );
     for (const [name, failed] of Map.groupBy(this.#violations, ({ violation }) => violation.name)) {

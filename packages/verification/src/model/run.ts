@@ -58,7 +58,7 @@ export function runModelBugs({ minutes, ...order }: ModelFlags): Promise<number>
   });
 }
 
-/** Runs an exploration in a worker process, optionally with an injected bug. */
+/** Runs an exploration in a worker thread, optionally with an injected bug. */
 export async function exploreWith(bug: InjectedBug | undefined, bounds: Bounds, minutes: number): Promise<Exploration> {
   const waiting = [taskOf(bounds, minutes)];
   const results: Exploration[] = [];

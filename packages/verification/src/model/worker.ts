@@ -1,11 +1,12 @@
-/* Worker process that runs the explorations that its parent requests. */
-import { serve } from "@chronik/testkit/worker";
+/* The worker that runs the explorations that its parent requests. */
 import type { Bounds } from "./bounds.ts";
-import { explore, type Limits } from "./explore.ts";
+import { type Exploration, explore, type Limits } from "./explore.ts";
 
 export interface ModelTask {
   readonly bounds: Bounds;
   readonly limits: Limits;
 }
 
-serve(({ bounds, limits }: ModelTask) => explore(bounds, limits, () => performance.now()));
+export default function runModel({ bounds, limits }: ModelTask): Exploration {
+  return explore(bounds, limits, () => performance.now());
+}

@@ -1,5 +1,2 @@
-/* Worker process that flips the bits that its parent requests. */
-import { serve } from "@chronik/testkit/worker";
-import { runBits } from "./bitflip-run.ts";
-
-serve(runBits);
+/* The worker that flips the bits that its parent requests. */
+export { runBits as default } from "./bitflip-run.ts";

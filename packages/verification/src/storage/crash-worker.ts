@@ -1,5 +1,6 @@
-/* Worker process that explores the seeds that its parent sends. */
-import { serve } from "@chronik/testkit/worker";
+/* The worker that explores the seeds that its parent sends. */
 import { runCrashSeed } from "./crash-seed.ts";
 
-serve(({ seed }: { seed: number }) => runCrashSeed(seed));
+export default function runTask({ seed }: { seed: number }): ReturnType<typeof runCrashSeed> {
+  return runCrashSeed(seed);
+}
