@@ -45,6 +45,7 @@ export const SUMMARY_LISTS: readonly SummaryList[] = [
       "MetadataCommand",
       "MetadataImage",
       "NO_LEADER",
+      "NodeAssembly",
       "Partition",
       "PartitionImage",
       "registerNode",

@@ -95,9 +95,7 @@ it("shows a command so that a shell would run the same one, and a terminal sees 
   expect(execFileSync("bash", ["-c", text], { encoding: "utf8" })).toBe(`${words.join("|")}|`);
 });
 
-it("rejects Windows-1252 characters in a value, but not in a comment", () => {
-  const file = (prefix: string) =>
-    Buffer.from(`# \x80\r${JSON.stringify({ ...VALID, commandConfig: prefix })}`, "latin1");
-  expect(read(file("é")).commandConfig).toBe(join(directory, "é"));
-  expect(() => read(file("\x80"))).toThrow("a value has Windows-1252 characters");
+it("rejects Windows-1252", () => {
+  const file = Buffer.from(`# comment\r${JSON.stringify({ ...VALID, commandConfig: "é" })}`, "latin1");
+  expect(() => read(file)).toThrow("it is not valid UTF-8 in line 2");
 });

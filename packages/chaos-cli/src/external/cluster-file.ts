@@ -1,7 +1,7 @@
 /** Reads and validates the YAML or JSON file that describes a running cluster. */
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { decodeText, latin1Problem, parseServer, systemErrorCode, withLineFeeds } from "@chronik/common";
+import { parseServer, systemErrorCode, textOfFile } from "@chronik/common";
 import { nearestName } from "@chronik/kafka-protocol/internal";
 import { parse } from "yaml";
 import type { Command } from "../chronik-command.ts";
@@ -52,16 +52,9 @@ const FIXED_TOPIC_CONFIG: Readonly<Record<string, string>> = {
 /** @throws Error that names the file and the invalid setting. */
 export function readClusterFile(path: string): ClusterFile {
   try {
-    const decoded = decodeText(readFileSync(path), { allowLatin1: true });
-    if ("problem" in decoded) throw new Error(`it ${decoded.problem}`);
+    const text = textOfFile(readFileSync(path), "it");
     // With this schema every value is text, so that arguments such as -9, 010 and no stay as they were written.
-    const document: unknown = parse(withLineFeeds(decoded.text), {
-      schema: "failsafe",
-      merge: true,
-      logLevel: "error",
-    });
-    const problem = latin1Problem(decoded, JSON.stringify(document ?? null));
-    if (problem !== undefined) throw new Error(`a value ${problem}; save the file as UTF-8`);
+    const document: unknown = parse(text, { schema: "failsafe", merge: true, logLevel: "error" });
     return { path, ...settingsOf(document, dirname(resolve(path))) };
   } catch (cause) {
     const reason = systemErrorCode(cause) === "ENOENT" ? "it does not exist" : (cause as Error).message.trimEnd();

@@ -49,14 +49,14 @@ it("decodes the given encoding", async () => {
 it.each([
   [Buffer.from("a\ncaf\xe9\nc\n", "latin1"), /^line 2 is not valid UTF-8; .*--encoding windows-1252/],
   [Buffer.from("a\n\0b\nc\n"), /^line 2 contains NUL bytes, .*--encoding utf-16le/],
-  [utf16("\ufeffa\n\ud800\nc\n"), /^line 2 is not valid UTF-16LE/],
-  [utf16("\ufeffa\nb").subarray(0, -1), /^line 2 is not valid UTF-16LE/],
+  [utf16("\ufeffa\nb").subarray(0, -1), /^line 2 or a later one is not valid UTF-16LE/],
 ])("returns the lines before invalid text, and then its cause (%#)", async (bytes, message) => {
   expect(await linesOf([bytes])).toEqual(["1:a", expect.stringMatching(message)]);
 });
 
-it("names the byte order of UTF-16 without a mark", async () => {
-  expect(await linesOf([utf16("ab\n").swap16()])).toEqual([expect.stringContaining("--encoding utf-16be")]);
+it("rejects half a surrogate pair, after the lines of earlier chunks", async () => {
+  const problem = expect.stringMatching(/^line 2 or a later one is not valid UTF-16LE/);
+  expect(await linesOf([utf16("\ufeffa\n"), utf16("b\n\ud800\nc\n")])).toEqual(["1:a", problem]);
 });
 
 it("returns a line without waiting for more input", async () => {

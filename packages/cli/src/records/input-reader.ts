@@ -1,8 +1,9 @@
 import { isUtf8 } from "node:buffer";
-import { BadInput, encodingNamed, toUtf8, UsageError, unmarkedEncoding } from "@chronik/common";
+import { BadInput, systemErrorCode, UsageError } from "@chronik/common";
 import { unescapeBytes } from "./escapes.ts";
 import { normalizeLineEndings } from "./line-endings.ts";
 import { type Line, NEWLINE, splitLines } from "./lines.ts";
+import { toUtf8 } from "./to-utf8.ts";
 
 export interface InputFlags {
   readonly delimiter?: string;
@@ -35,26 +36,31 @@ export class InputReader {
     if (delimiter === "") throw new UsageError("--delimiter is empty; to write one record, use --whole-file");
     this.#flags = flags;
     this.#delimiter = wholeFile ? null : unescapeBytes(delimiter);
-    const name = encoding === BINARY ? BINARY : encodingNamed(encoding);
-    if (name === undefined) {
-      throw new UsageError(
-        `unknown --encoding ${encoding}; use a name like utf-8, utf-16le or windows-1252, or binary`,
-      );
-    }
-    this.#encoding = name;
+    this.#encoding = encoding === BINARY ? BINARY : encodingNamed(encoding);
   }
 
-  /** @throws BadInput after yielding all lines before the invalid one. */
+  /** @throws BadInput if the input is not text, after yielding the lines before the one that it names. */
   async *read(input: AsyncIterable<Buffer>): AsyncGenerator<Line[]> {
     const delimiter = this.#delimiter;
     if (this.#encoding === BINARY) return yield* splitLines(input, delimiter);
     const { encoding, chunks } = await toUtf8(input, this.#encoding);
     const keepsLineEndings = delimiter === null || delimiter.includes(CR);
-    for await (const lines of splitLines(keepsLineEndings ? chunks : normalizeLineEndings(chunks), delimiter)) {
-      const invalid = lines.find(({ bytes }) => !this.#isText(bytes));
-      const valid = invalid === undefined ? lines : lines.slice(0, lines.indexOf(invalid));
-      yield delimiter === null ? valid : this.#withoutBlanks(valid);
-      if (invalid !== undefined) throw notText(invalid, encoding);
+    let lastNumber = 0;
+    try {
+      for await (const lines of splitLines(keepsLineEndings ? chunks : normalizeLineEndings(chunks), delimiter)) {
+        const invalid = lines.find(({ bytes }) => !this.#isText(bytes));
+        const valid = invalid === undefined ? lines : lines.slice(0, lines.indexOf(invalid));
+        yield delimiter === null ? valid : this.#withoutBlanks(valid);
+        if (invalid !== undefined) throw notText(invalid);
+        lastNumber = lines.at(-1)?.number ?? lastNumber;
+      }
+    } catch (error) {
+      if (systemErrorCode(error) !== "ERR_ENCODING_INVALID_ENCODED_DATA") throw error;
+      // The decoder rejects a whole chunk, and does not report the position.
+      throw new BadInput(
+        `line ${lastNumber + 1} or a later one is not valid ${encoding.toUpperCase()}, so the input is truncated or ` +
+          "has another encoding; save it as UTF-8, or keep the bytes with --encoding binary",
+      );
     }
   }
 
@@ -78,18 +84,19 @@ export class InputReader {
   }
 }
 
-function notText({ bytes, number }: Line, encoding: string): BadInput {
-  if (/^utf-(16|32)/.test(encoding) && !bytes.includes(0)) {
-    const cause = `is not valid ${encoding.toUpperCase()}, so the input is truncated or mixes two encodings`;
-    return new BadInput(`line ${number} ${cause}; save it as UTF-8, or keep the bytes with --encoding binary`);
+/** Returns the standard name of an encoding. Also accepts the name `utf16le`, which Node.js uses. */
+function encodingNamed(label: string): string {
+  try {
+    return new TextDecoder(label.replace(/^utf16/i, "utf-16")).encoding;
+  } catch {
+    throw new UsageError(`unknown --encoding ${label}; use a name like utf-8, utf-16le or windows-1252, or binary`);
   }
-  const wide = (number === 1 ? unmarkedEncoding(bytes) : undefined) ?? "utf-16le";
+}
+
+function notText({ bytes, number }: Line): BadInput {
   const [cause, likely] = bytes.includes(0)
-    ? [
-        `contains NUL bytes, so the input is binary or ${wide.slice(0, 6).toUpperCase()} without a byte order mark`,
-        wide,
-      ]
-    : [`is not valid ${encoding.toUpperCase()}`, "windows-1252"];
+    ? ["contains NUL bytes, so the input is binary, UTF-32, or UTF-16 without a byte order mark", "utf-16le"]
+    : ["is not valid UTF-8", "windows-1252"];
   const advice = `specify the encoding, such as --encoding ${likely}, or keep the bytes with --encoding binary`;
   return new BadInput(`line ${number} ${cause}; ${advice}`);
 }

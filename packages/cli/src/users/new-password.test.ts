@@ -31,10 +31,9 @@ it("reads one line from standard input, and only on request", async () => {
 });
 
 it("rejects a password on standard input that it would read as other characters", async () => {
-  const read = (text: string) =>
-    readNewPassword("al", { passwordStdin: true }, terminalWith(Buffer.from(text, "latin1"), false));
-  expect(await read("sécret")).toBe("sécret");
-  await expect(read("s\x80cret")).rejects.toThrow("standard input has Windows-1252 characters");
+  const terminal = terminalWith(Buffer.from("sécret", "latin1"), false);
+  const reading = readNewPassword("al", { passwordStdin: true }, terminal);
+  await expect(reading).rejects.toThrow("standard input is not valid UTF-8");
 });
 
 it("prefers an option to the variable", async () => {

@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import { decodeText, escapeLine, latin1Problem, UsageError } from "@chronik/common";
+import { decodeText, escapeLine, UsageError } from "@chronik/common";
 import type { Terminal } from "../confirm.ts";
 import { awaitUser } from "../deadline.ts";
 
@@ -34,10 +34,8 @@ export async function readNewPassword(
 }
 
 function onlyLine(bytes: Buffer): string {
-  const decoded = decodeText(bytes, { allowLatin1: true });
+  const decoded = decodeText(bytes);
   if ("problem" in decoded) throw new UsageError(`standard input ${decoded.problem}`);
-  const problem = latin1Problem(decoded, decoded.text);
-  if (problem !== undefined) throw new UsageError(`standard input ${problem}; pass the password as UTF-8`);
   const line = decoded.text.replace(/[\r\n]+$/, "");
   if (/[\r\n]/.test(line)) throw new UsageError("standard input has several lines; it must contain only the password");
   return line;

@@ -13,7 +13,8 @@ function read(text: string, encoding: BufferEncoding = "latin1") {
 }
 
 it.each(["utf8", "utf16le", "latin1"] as const)("reads %s, whatever the comments contain", (encoding) => {
-  expect(read("# \x93note\x94\ra=größe\r", encoding)).toEqual({ values: ["größe"], problems: [], warnings: [] });
+  const text = `${encoding === "utf16le" ? "\ufeff" : ""}# \x93note\x94\ra=größe\r`;
+  expect(read(text, encoding)).toEqual({ values: ["größe"], problems: [], warnings: [] });
 });
 
 it.each([

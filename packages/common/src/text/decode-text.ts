@@ -1,37 +1,42 @@
-import { isUtf8 } from "node:buffer";
-import { BYTE_ORDER_MARKS, startsWith, transcoderFor, unmarkedEncoding } from "./encodings.ts";
-
 /** The text of a file, or a problem that completes the sentence "<file> …" and never quotes the file. */
 export type DecodedText = { readonly text: string; readonly encoding: string } | { readonly problem: string };
 
 export interface DecodeOptions {
   /**
-   * Reads a file that is not UTF-8 and has no byte order mark as `iso-8859-1`, as Java reads properties files. That is
-   * a guess, so check the parts that matter with {@link latin1Problem}. Default: such a file is a problem.
+   * Reads a file that is not UTF-8 and has no byte order mark as `iso-8859-1`, as Java reads properties files. Check
+   * the parts that matter with {@link latin1Problem}. Default: such a file is a problem.
    */
   readonly allowLatin1?: boolean;
 }
 
-const SAVE = "save it as UTF-8";
 /** The bytes of a UTF-8 character outside ASCII, read as ISO-8859-1. */
 const UTF8_SEQUENCE = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/;
 
-/** Decodes UTF-8, UTF-16 or UTF-32. Removes the byte order mark, if there is one, and keeps the line endings. */
+/** Returns the encoding that a byte order mark declares, or undefined if the bytes do not start with one. */
+export function markedEncoding(bytes: Buffer): string | undefined {
+  if (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf) return "utf-8";
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
+  return undefined;
+}
+
+/** Decodes UTF-8, or UTF-16 with a byte order mark. Removes the mark, and keeps the line endings. */
 export function decodeText(bytes: Buffer, { allowLatin1 = false }: DecodeOptions = {}): DecodedText {
-  const marked = BYTE_ORDER_MARKS.find(({ mark }) => startsWith(bytes, mark));
-  const detected = marked?.encoding ?? unmarkedEncoding(bytes);
-  const encoding = detected ?? "utf-8";
-  const transcode = transcoderFor(encoding);
-  const utf8 = Buffer.concat([transcode(bytes.subarray(marked?.mark.length)), transcode(null)]);
-  if (utf8.includes(0)) {
-    const cause = "so it is binary, or partly UTF-16 or UTF-32";
-    return { problem: `contains zero bytes in line ${firstLine(utf8, (line) => line.includes(0))}, ${cause}; ${SAVE}` };
+  const marked = markedEncoding(bytes);
+  const encoding = marked ?? "utf-8";
+  const text = new TextDecoder(encoding).decode(bytes);
+  if (text.includes("\0")) {
+    const cause = "so it is binary, UTF-32, or UTF-16 without a byte order mark";
+    return { problem: `contains zero bytes in line ${lineOf(text, "\0")}, ${cause}; save it as UTF-8` };
   }
-  if (isUtf8(utf8)) return { text: utf8.toString(), encoding };
-  if (detected === undefined && allowLatin1) return { text: bytes.toString("latin1"), encoding: "iso-8859-1" };
-  const cause = detected === undefined ? "may be in Windows-1252" : "may be truncated or mix two encodings";
-  const number = firstLine(utf8, (line) => !isUtf8(line));
-  return { problem: `is not valid ${encoding.toUpperCase()} in line ${number}, and ${cause}; ${SAVE}` };
+  try {
+    return { text: new TextDecoder(encoding, { fatal: true }).decode(bytes), encoding };
+  } catch {
+    if (marked === undefined && allowLatin1) return { text: bytes.toString("latin1"), encoding: "iso-8859-1" };
+    const cause = marked === undefined ? "may be in Windows-1252" : "may be truncated or mix two encodings";
+    const line = lineOf(text, "\ufffd");
+    return { problem: `is not valid ${encoding.toUpperCase()} in line ${line}, and ${cause}; save it as UTF-8` };
+  }
 }
 
 /**
@@ -60,8 +65,7 @@ export function withLineFeeds(text: string): string {
   return text.replace(/\r\n?/g, "\n");
 }
 
-/** Returns the number of the first line that matches. */
-function firstLine(bytes: Buffer, matches: (line: Buffer) => boolean): number {
-  const lines = withLineFeeds(bytes.toString("latin1")).split("\n");
-  return 1 + lines.findIndex((line) => matches(Buffer.from(line, "latin1")));
+/** Returns the number of the first line that contains a character. */
+function lineOf(text: string, character: string): number {
+  return withLineFeeds(text.slice(0, text.indexOf(character))).split("\n").length;
 }

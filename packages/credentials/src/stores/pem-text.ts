@@ -7,12 +7,17 @@ const BEGIN = "-----BEGIN ";
  * PEM block in any encoding.
  */
 export function decodePem(bytes: Buffer): { readonly text: string } | { readonly problem: string } | null {
-  const decoded = decodeText(bytes, { allowLatin1: true });
-  if ("text" in decoded) return decoded.text.includes(BEGIN) ? { text: withLineFeeds(decoded.text) } : null;
-  // The blocks are ASCII, so other bytes between them are harmless, unless they are blocks in UTF-16 or UTF-32.
-  // Skipping those would silently drop a CA or a revocation list that was appended to the file.
+  const decoded = decodeText(bytes);
   const raw = bytes.toString("latin1");
-  const blocks = raw.split(BEGIN).length - 1;
-  if (raw.replaceAll("\0", "").split(BEGIN).length - 1 > blocks) return decoded;
-  return blocks > 0 ? { text: withLineFeeds(raw) } : null;
+  // The blocks are ASCII, so other bytes between them are harmless, unless they are blocks in another encoding.
+  // Skipping those would silently drop a CA or a revocation list that was appended to the file.
+  const text = "text" in decoded ? decoded.text : raw;
+  if (countBlocks(raw.replaceAll("\0", "")) > countBlocks(text)) {
+    return "problem" in decoded ? decoded : { problem: "mixes UTF-16 with another encoding; save it as UTF-8" };
+  }
+  return countBlocks(text) > 0 ? { text: withLineFeeds(text) } : null;
+}
+
+function countBlocks(text: string): number {
+  return text.split(BEGIN).length - 1;
 }

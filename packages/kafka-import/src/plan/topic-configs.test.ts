@@ -49,7 +49,6 @@ describe("output of kafka-configs", () => {
     ["CRLF and a byte order mark", `\uFEFF${DYNAMIC.replaceAll("\n", "\r\n")}`],
     ["concatenated files", `\uFEFF${DYNAMIC}\uFEFF${DYNAMIC}`],
     ["UTF-16LE", utf16(`\uFEFF${DYNAMIC}`)],
-    ["UTF-16LE without a byte order mark", utf16(DYNAMIC)],
     ["UTF-16BE", utf16(`\uFEFF${DYNAMIC}`).swap16()],
   ])("is read: %s", (_, content) => {
     expect(read(content)).toEqual({ overrides: OVERRIDES, inherited: {} });
