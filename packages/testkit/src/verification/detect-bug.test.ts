@@ -6,7 +6,7 @@ import { detectBug } from "./detect-bug.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "chronik-detect-"));
 const worker = join(directory, "worker.mjs");
-writeFileSync(worker, `process.on("message", () => {});`);
+writeFileSync(worker, "export default () => { for (;;); };");
 afterAll(() => rmSync(directory, { recursive: true }));
 
 const bug = { name: "a bug", package: "testkit", find: "return this.below(0x7fffffff);", replace: "return 0;" };

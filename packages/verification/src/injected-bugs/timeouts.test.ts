@@ -10,7 +10,7 @@ test("a timeout is reported, and catches only a bug that is declared to hang", a
   const directory = mkdtempSync(join(tmpdir(), "chronik-timeout-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const worker = join(directory, "worker.mjs");
-  writeFileSync(worker, `process.on("message", () => {});`);
+  writeFileSync(worker, "export default () => { for (;;); };");
   const options = { worker, tasks: [{ seed: 1 }], taskMsMax: 50, failureOf: () => undefined };
   const outcome = await detectBug(TESTED_BUGS[0]!, options);
   const detail = '{"seed":1}: timed out after 0.05 s';

@@ -27,7 +27,7 @@ export const CRASH_HELP = `Crash the WAL and the Raft log at every simulated I/O
   --states N     Continue until this many distinct disk states have been recovered (default 100000)
   --from S       Start at this seed (default 1)
   --seed S       Run only this seed
-  --jobs J       Use this many processes (default: one per core)
+  --jobs J       Use this many threads (default: one per core)
   --bugs         Inject each known bug in turn and check that it is detected
   --only TEXT    Check only bugs whose name contains the text (with --bugs)
   --seeds N      Try at most this many seeds per bug (with --bugs; default 60)
@@ -42,7 +42,7 @@ export const BITFLIP_HELP = `Flip each bit of a 64 KiB data directory and check 
   npm run verify wal:bitflip -- [options]
 
   --slice I/N    Flip only every N-th bit, starting at the I-th (default 1/1: all bits)
-  --jobs J       Use this many processes (default: one per core)
+  --jobs J       Use this many threads (default: one per core)
   --help         Show this help
 
 Exit codes: 0 success, 1 silent corruption, 2 invalid arguments, 130 interrupted.`;
