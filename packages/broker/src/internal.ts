@@ -101,6 +101,8 @@ export { isTiered } from "./metadata/tiered-storage.ts";
 export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
+export type { NodeAssembly } from "./node/assembly.ts";
+export { assemblyOf } from "./node/broker-node.ts";
 export { DirectoryFormat } from "./node/directory-format.ts";
 export { type LocalReplica, localReplicas, schedulerOf } from "./node/local-replicas.ts";
 export { rebuildLogs } from "./node/rebuild-logs.ts";

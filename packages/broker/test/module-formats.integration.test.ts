@@ -78,7 +78,7 @@ test.each([
   const script = `(async (directory) => {
     const broker = await require("@chronik/broker/node").startBroker({ dataDir: directory + "/broker" });
     const isNode = broker.node instanceof require("@chronik/broker").BrokerNode;
-    const isInspected = require("@chronik/broker/testing").inspectNode(broker.node) !== null;
+    const isInspected = require("@chronik/broker/internal").assemblyOf(broker.node) !== null;
     await broker.stop();
     const { openLog } = require("@chronik/wal/node");
     const log = await openLog(directory + "/log");

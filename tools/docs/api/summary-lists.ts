@@ -45,7 +45,6 @@ export const SUMMARY_LISTS: readonly SummaryList[] = [
       "MetadataCommand",
       "MetadataImage",
       "NO_LEADER",
-      "NodeAssembly",
       "Partition",
       "PartitionImage",
       "registerNode",

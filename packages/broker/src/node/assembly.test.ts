@@ -2,7 +2,6 @@ import { expect, it, vi } from "vitest";
 import type { BackupService } from "../backup/index.ts";
 import { PEER_REQUESTS } from "../peers/index.ts";
 import type { Subsystem } from "../subsystem/index.ts";
-import { inspectNode } from "../testing/index.ts";
 import { SimNode } from "../testing/sim-node.ts";
 import { assemblyOf } from "./broker-node.ts";
 
@@ -16,8 +15,13 @@ it("a node stops its components in a fixed order", () => {
   const backup = { start() {}, stop() {}, controllerChanged() {}, topicsChanged() {}, storeLastPoint: () => null };
   const sim = new SimNode({ seed: 1, createBackup: () => backup as unknown as BackupService });
   sim.start();
-  const parts = inspectNode(sim.node)!;
-  const components: Record<string, object | null> = { ...parts, ...parts.shareGroups };
+  const node = assemblyOf(sim.node)!;
+  const components: Record<string, object | null> = Object.assign({}, ...Object.values(node), {
+    backup: node.backup.service,
+    groups: node.groups.coordinator,
+    transactions: node.transactions.coordinator,
+    coordinator: node.share.coordinator,
+  });
   const spies = ORDER.map((name) => {
     const component = components[name] as { stop(): void };
     return { name, spy: vi.spyOn(component, ("stop" in component ? "stop" : "close") as "stop") };
@@ -56,12 +60,12 @@ it("a node has a handler for every peer request, whose kind fits a byte", () => 
 
 it("a node that is shut down while it starts Raft starts nothing further", () => {
   const onEvent = vi.fn().mockImplementationOnce(() => {
-    vi.spyOn(inspectNode(sim.node)!.clocks, "start");
+    vi.spyOn(assemblyOf(sim.node)!.voting.clocks, "start");
     sim.node.shutdown(() => {});
   });
   const sim: SimNode = new SimNode({ seed: 1, ports: { onEvent } });
   // It never registers.
   expect(() => sim.start()).toThrow();
   expect(onEvent).toHaveBeenCalled();
-  expect(inspectNode(sim.node)!.clocks.start).not.toHaveBeenCalled();
+  expect(assemblyOf(sim.node)!.voting.clocks.start).not.toHaveBeenCalled();
 });

@@ -16,9 +16,9 @@ import {
   ZERO_UUID,
 } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { inspectNode } from "../testing/index.ts";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
+import { assemblyOf } from "./broker-node.ts";
 
 let sim: SimNode;
 let client: SimClient;
@@ -157,7 +157,7 @@ describe("Produce and Fetch", () => {
   it("reads at most 8 MiB per event loop turn and waits for no more, whatever the client requests", () => {
     client.produceAcked("t", ["a"]);
     const { topicId } = client.ask(metadata, { topics: [{ name: "t" }] })!.topics[0]!;
-    const { replica } = inspectNode(sim.node)!.replicas.partition(topicId, 0)!;
+    const { replica } = assemblyOf(sim.node)!.services.replicas.partition(topicId, 0)!;
     vi.spyOn(replica.log, "sizeBetween").mockReturnValue(8 * 1024 * 1024);
     const read = vi.spyOn(replica, "read");
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 2 ** 30 }];

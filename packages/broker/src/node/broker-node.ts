@@ -59,7 +59,7 @@ const INIT_NAMES: readonly (keyof BrokerNodeInit)[] = [
   "onForgotten",
 ];
 
-/** Returns a node's subsystems; null before its storage is open. For `@chronik/broker/testing`. */
+/** Returns a node's subsystems; null before its storage is open. */
 export let assemblyOf: (node: BrokerNode) => NodeAssembly | null;
 
 /**

@@ -14,9 +14,9 @@ import {
 } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it } from "vitest";
 import { topicNamed } from "../metadata/image.ts";
-import { inspectNode } from "../testing/index.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
+import { assemblyOf } from "./broker-node.ts";
 
 const PROTECTION = "deletion.protection.enable";
 const [SET, DELETE, APPEND, SUBTRACT] = [0, 1, 2, 3];
@@ -35,7 +35,7 @@ beforeEach(() => {
   client = new SimClient(sim);
 });
 
-const imageOf = (name: string) => topicNamed(inspectNode(sim.node)!.metadata.image, name);
+const imageOf = (name: string) => topicNamed(assemblyOf(sim.node)!.log.metadata.image, name);
 
 function create(name: string, own: Record<string, string>): void {
   const configs = Object.entries(own).map(([name, value]) => ({ name, value }));
@@ -160,7 +160,7 @@ it.each(["", "1"])("a changed default of broker '%s' does not reach protected to
   expect(alter("altered", [PROTECTION, "true"]).errorCode).toBe(0);
   const retentions = () =>
     ["created", "altered", "_schemas", "plain"].map((name) => {
-      return inspectNode(sim.node)!.replicas.partition(imageOf(name)!.topicId, 0)!.config.retention;
+      return assemblyOf(sim.node)!.services.replicas.partition(imageOf(name)!.topicId, 0)!.config.retention;
     });
   const before = retentions();
   const defaults: Change[] = [

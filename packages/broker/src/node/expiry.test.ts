@@ -1,4 +1,5 @@
 /** What a single node deletes by age, if its clock or the timestamps of its records are wrong. */
+
 import {
   decodeRecords,
   describeProducers,
@@ -14,9 +15,9 @@ import {
 import { describe, expect, it, vi } from "vitest";
 import { type BrokerOptions, STANDARD_TOPIC_CONFIG, type TopicConfig } from "../config/index.ts";
 import * as metadata from "../metadata/index.ts";
-import { inspectNode } from "../testing/inspect-node.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
+import { assemblyOf } from "./broker-node.ts";
 
 const DAY_MS = 86_400_000;
 /** Every period of the node. */
@@ -92,8 +93,8 @@ function started(topic: Partial<TopicConfig> = {}) {
     client.ask(listTransactions, {})!.transactionStates.length,
   ];
   const log = () =>
-    inspectNode(sim.node)!
-      .replicas.all()
+    assemblyOf(sim.node)!
+      .services.replicas.all()
       .find((each) => each.topic === "t")!.replica.log;
   return { sim, clock, send, boot, use, left, producerCount, log, values: () => client.consume("t") };
 }

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
 import type { ShareState, ShareStateStore, StateBatch } from "../share/ports.ts";
-import { inspectNode } from "../testing/index.ts";
 import { SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
+import { assemblyOf } from "./broker-node.ts";
 
 const { NONE, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH, UNKNOWN_TOPIC_OR_PARTITION } = errorCodes;
 
@@ -21,10 +21,10 @@ function setUp() {
   const topics = [{ name: "jobs", numPartitions: 1, replicationFactor: 1 }];
   const { topicId } = client.ask(createTopics, { topics, timeoutMs: 1000 })!.topics[0]!;
   const key = { groupId: "workers", topicId, partition: 0 };
-  const parts = () => inspectNode(sim.node)!;
+  const parts = () => assemblyOf(sim.node)!;
   const run = (call: (store: ShareStateStore, done: (result: unknown) => void) => void): unknown => {
     const results: unknown[] = [];
-    call(parts().shareGroups.store, (result) => results.push(result));
+    call(parts().share.store, (result) => results.push(result));
     expect(results).toEqual([]);
     sim.until(() => results.length > 0);
     return results[0];
@@ -35,7 +35,8 @@ function setUp() {
     client,
     key,
     run,
-    log: () => parts().replicas.partition(topicNamed(parts().metadata.image, SHARE_STATE_TOPIC)!.topicId, 0)!,
+    log: () =>
+      parts().services.replicas.partition(topicNamed(parts().log.metadata.image, SHARE_STATE_TOPIC)!.topicId, 0)!,
     initialize: (stateEpoch: number, at = key) =>
       run((store, done) => store.initialize(at, { stateEpoch, startOffset: 0 }, done)),
     read: (leaderEpoch: number, at = key) => run((store, done) => store.read(at, leaderEpoch, done)),

@@ -1,10 +1,11 @@
 import { createTopics, findCoordinator, initProducerId, produce } from "@chronik/kafka-protocol";
 import { assert, InvariantError, onViolation } from "@chronik/wal/internal";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { inspectNode, type NodeAssembly } from "../testing/index.ts";
 import { produceBody, SimClient } from "../testing/sim-client.ts";
 import { SimNode } from "../testing/sim-node.ts";
 import { TransactionState } from "../transactions/coordinator/transaction-state.ts";
+import type { NodeAssembly } from "./assembly.ts";
+import { assemblyOf } from "./broker-node.ts";
 
 interface Rig {
   readonly sim: SimNode;
@@ -20,7 +21,7 @@ function setUp(ports: { onViolation?: typeof onViolation }): Rig {
   const client = new SimClient(sim);
   client.createTopic("t");
   client.produceAcked("t", ["before"]);
-  return { sim, client, parts: inspectNode(sim.node)! };
+  return { sim, client, parts: assemblyOf(sim.node)! };
 }
 
 /** Continues after a failed assertion, like a `catch` block that hides it. */
@@ -32,7 +33,7 @@ function swallowing(work: () => void): void {
   }
 }
 
-const logOf = ({ parts }: Rig) => parts.replicas.all()[0]!.replica.log;
+const logOf = ({ parts }: Rig) => parts.services.replicas.all()[0]!.replica.log;
 const createTopic = ({ client }: Rig) =>
   client.ask(createTopics, { topics: [{ name: "u", numPartitions: 1, replicationFactor: 1 }], timeoutMs: 1000 });
 
@@ -71,7 +72,7 @@ const BUGS: readonly [layer: string, invariant: string, provoke: (rig: Rig) => u
     "Raft",
     "a Ready's write is handed to the log before the node is called again",
     (rig) => {
-      const { raftLog } = rig.parts;
+      const { raftLog } = rig.parts.storage;
       vi.spyOn(raftLog, "append").mockImplementationOnce((_, done) => rig.sim.scheduler.defer(() => done(null)));
       return createTopic(rig);
     },
@@ -80,7 +81,7 @@ const BUGS: readonly [layer: string, invariant: string, provoke: (rig: Rig) => u
     "the metadata",
     "producer ids are never reused",
     (rig) => {
-      Object.assign(rig.parts.metadata.image, { nextProducerId: Number.NaN });
+      Object.assign(rig.parts.log.metadata.image, { nextProducerId: Number.NaN });
       return createTopic(rig);
     },
   ],
@@ -108,7 +109,11 @@ describe("a violated invariant", () => {
     expect(sim.fatal).toMatchObject([{ code: "invariantViolated", message }]);
     // The owner of this node ignores the fatal error.
     for (const acks of [1, -1]) expect(client.produce("t", ["after"], { acks })).toBeUndefined();
-    expect([parts.wal.failure?.code, parts.loop.running, sim.fatal.length]).toEqual(["journalFailed", false, 1]);
+    expect([parts.storage.wal.failure?.code, parts.log.loop.running, sim.fatal.length]).toEqual([
+      "journalFailed",
+      false,
+      1,
+    ]);
     vi.restoreAllMocks();
     sim.cutPower();
     sim.start();
@@ -119,6 +124,6 @@ describe("a violated invariant", () => {
     const rig = setUp({});
     vi.spyOn(logOf(rig), "appendAsLeader").mockImplementationOnce(() => assert(false, "this holds"));
     expect(() => rig.client.produce("t", ["during"])).toThrow(InvariantError);
-    expect(rig.parts.replicas.all()[0]!.fault).toBeNull();
+    expect(rig.parts.services.replicas.all()[0]!.fault).toBeNull();
   });
 });

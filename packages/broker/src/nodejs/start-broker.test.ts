@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { nodeDisk } from "@chronik/wal/node";
 import { Kafka, logLevel } from "kafkajs";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { assemblyOf } from "../node/broker-node.ts";
 import type { Logger } from "../ports.ts";
-import { inspectNode } from "../testing/index.ts";
 import { readMetrics } from "../testing/read-metrics.ts";
 import { type RunningBroker, type StartBrokerOptions, startBroker } from "./start-broker.ts";
 
@@ -107,7 +107,9 @@ it("reports a journal device that is filling up", async () => {
   });
   expect(warnings).toEqual([expect.stringContaining("the journal device is filling up")]);
   expect(readMetrics(node.metrics).get("chronik_disk_low")).toBe(1);
-  expect(inspectNode(node)!.health.report().findings).toMatchObject([{ kind: "lowJournalDisk", isProblem: false }]);
+  expect(assemblyOf(node)!.health.checks.report().findings).toMatchObject([
+    { kind: "lowJournalDisk", isProblem: false },
+  ]);
 });
 
 it("recovers the directory of a killed node, which earlier releases reject", async () => {

@@ -1,9 +1,9 @@
 import { acknowledgeTypes, createTopics, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { listUnfinishedJobs } from "@chronik/kafka-protocol/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { assemblyOf } from "../node/broker-node.ts";
 import { ShareRig } from "../share/handlers/testing/share-rig.ts";
 import { RoutedStateStore } from "../share/index.ts";
-import { inspectNode } from "../testing/index.ts";
 
 const { accept, reject } = acknowledgeTypes;
 const QUEUE = { "chronik.queue.enable": "true" };
@@ -17,16 +17,16 @@ function start(topicConfigs: Record<string, string>, groups: Record<string, Reco
   ];
   expect(rig.client.ask(incrementalAlterConfigs, { resources })!.responses[0]!.errorMessage).toBeNull();
   rig.produce([4, 4]);
-  const node = () => inspectNode(rig.sim.node)!;
+  const node = () => assemblyOf(rig.sim.node)!;
   return {
     rig,
     startOffset: () => {
       rig.sim.advance(12_000);
-      return node().replicas.partition(rig.topicId, 0)!.startOffset;
+      return node().services.replicas.partition(rig.topicId, 0)!.startOffset;
     },
     findings: () =>
       node()
-        .health.report()
+        .health.checks.report()
         .findings.filter(({ kind }) => kind === "unattendedQueue"),
     list: (groupId = "workers") =>
       rig.client
@@ -126,7 +126,9 @@ test("a failed job of a queue waits for the default dead-letter topic, unless th
   expect(startOffset()).toBe(7);
   rig.configure({ "errors.deadletterqueue.topic.name": "" });
   member.acknowledge([[7, 7, reject]]);
-  expect([startOffset(), inspectNode(rig.sim.node)!.replicas.partition(topicId, 0)!.highWatermark]).toEqual([8, 1]);
+  expect([startOffset(), assemblyOf(rig.sim.node)!.services.replicas.partition(topicId, 0)!.highWatermark]).toEqual([
+    8, 1,
+  ]);
 });
 
 test("retention waits for an earlier release's group that only its dead-letter topic links to the queue", () => {

@@ -1,7 +1,7 @@
 import { alterClientQuotas, errorCodes } from "@chronik/kafka-protocol";
 import { listDelayedJobs } from "@chronik/kafka-protocol/internal";
 import { expect, test, vi } from "vitest";
-import { inspectNode } from "../testing/index.ts";
+import { assemblyOf } from "../node/broker-node.ts";
 import { start, text } from "./testing/schedule-rig.ts";
 
 const topic = "jobs.scheduled";
@@ -60,7 +60,7 @@ test("a job is replaced only while it has the expected version", () => {
 test("listing a corrupt job does not make it due", () => {
   const { sim, client, send, values } = start();
   send([{ "delay-ms": 3_600_000, value: "later" }]);
-  const isCorrupt = vi.spyOn(inspectNode(sim.node)!.scrubber, "isCorruptAt").mockReturnValue(true);
+  const isCorrupt = vi.spyOn(assemblyOf(sim.node)!.maintenance.scrubber, "isCorruptAt").mockReturnValue(true);
   expect(client.ask(listDelayedJobs, { topic })!.jobs).toMatchObject([
     { heldReason: expect.stringContaining("corrupt") },
   ]);

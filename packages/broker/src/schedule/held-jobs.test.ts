@@ -2,8 +2,8 @@ import { alterClientQuotas, alterUserScramCredentials, deleteTopics, errorCodes 
 import { listDelayedJobs, partitionOf } from "@chronik/kafka-protocol/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClusterClock } from "../controller/index.ts";
+import { assemblyOf } from "../node/broker-node.ts";
 import { RoutedAppender } from "../partitions/produce/routed-appender.ts";
-import { inspectNode } from "../testing/index.ts";
 import { ScheduleLog } from "./schedule-log.ts";
 import { bytes, start } from "./testing/schedule-rig.ts";
 
@@ -14,7 +14,7 @@ function startWithDenials() {
 }
 
 function findings({ sim }: ReturnType<typeof start>): string[] {
-  const all = inspectNode(sim.node)!.health.report().findings;
+  const all = assemblyOf(sim.node)!.health.checks.report().findings;
   return all.filter(({ kind }) => kind === "lateSchedule").map(({ message }) => message);
 }
 

@@ -12,8 +12,8 @@ import { partitionOf } from "@chronik/kafka-protocol/internal";
 import { WalError } from "@chronik/wal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClusterClock } from "../controller/index.ts";
+import { assemblyOf } from "../node/broker-node.ts";
 import { RoutedAppender } from "../partitions/produce/routed-appender.ts";
-import { inspectNode } from "../testing/index.ts";
 import { ScheduleLog } from "./schedule-log.ts";
 import { bytes, SCHEDULE, start } from "./testing/schedule-rig.ts";
 
@@ -258,12 +258,14 @@ test.each([
   send([{ "schedule-id": "s", "every-ms": 300_000, "deliver-at": startMs }]);
   sim.advance(100);
   expect(values()).toHaveLength(count);
-  expect(inspectNode(sim.node)!.scheduler.schedules("jobs.scheduled")[0]!.nextAtMs).toBe(startMs + 300_000);
+  expect(assemblyOf(sim.node)!.schedule.scheduler.schedules("jobs.scheduled")[0]!.nextAtMs).toBe(startMs + 300_000);
 });
 
 test("the target acknowledges a retry that its new configuration would reject", () => {
   const { sim, alter, values } = start();
-  const { appender, metadata } = inspectNode(sim.node)!;
+  const assembly = assemblyOf(sim.node)!;
+  const { appender } = assembly.appending;
+  const { metadata } = assembly.log;
   const append = (baseSequence: number) => {
     const records = [{ timestamp: 0, key: null, value: bytes("once") }];
     const batch = encodeBatch({ producerId: 7, producerEpoch: 0, baseSequence, records });
@@ -282,7 +284,9 @@ test("a job in a corrupt batch waits for the repair without delaying the others"
   const { sim, send, values } = start();
   const { baseOffset } = send([{ "delay-ms": 100, value: "corrupt" }]);
   send([{ "delay-ms": 100, value: "intact" }]);
-  const { replica } = [...inspectNode(sim.node)!.replicas.all()].find(({ topic }) => topic === "jobs.scheduled")!;
+  const { replica } = [...assemblyOf(sim.node)!.services.replicas.all()].find(
+    ({ topic }) => topic === "jobs.scheduled",
+  )!;
   const read = replica.read.bind(replica);
   const spy = vi.spyOn(replica, "read").mockImplementation((range) => {
     if (range.offset === baseOffset) throw new WalError("corruptBatch", "the checksum does not match");
@@ -291,7 +295,7 @@ test("a job in a corrupt batch waits for the repair without delaying the others"
   sim.advance(200);
   expect(values()).toEqual(["intact"]);
   // Once the range is known, its jobs cost no read.
-  const known = vi.spyOn(inspectNode(sim.node)!.scrubber, "isCorruptAt").mockReturnValue(true);
+  const known = vi.spyOn(assemblyOf(sim.node)!.maintenance.scrubber, "isCorruptAt").mockReturnValue(true);
   spy.mockClear();
   sim.advance(10_000);
   expect(spy).not.toHaveBeenCalled();

@@ -1,7 +1,7 @@
 import { errorCodes, ProtocolError } from "@chronik/kafka-protocol";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { assemblyOf } from "../node/broker-node.ts";
 import { TieredLookup } from "../partitions/index.ts";
-import { inspectNode } from "../testing/index.ts";
 import { readMetrics } from "../testing/read-metrics.ts";
 import { ShareRig } from "./handlers/testing/share-rig.ts";
 import { ShareCoordinator } from "./state/share-coordinator.ts";
@@ -14,7 +14,7 @@ function consumer(rig: ShareRig): (seconds: number) => string[] {
       member.fetch({ maxWaitMs: 0 });
       rig.sim.advance(1000);
     }
-    const { findings } = inspectNode(rig.sim.node)!.health.report();
+    const { findings } = assemblyOf(rig.sim.node)!.health.checks.report();
     return findings.filter(({ isProblem }) => isProblem).map(({ message }) => message);
   };
 }

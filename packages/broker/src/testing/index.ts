@@ -1,11 +1,9 @@
-/** Access to a node's internals, and test doubles for its metadata and its logs. */
+/** A node's metrics and tuning, and test doubles for its metadata and its logs. */
 
-// Inspecting and tuning a node
+// Measuring and tuning a node
 
 export { INITIAL_VOTERS_WAIT_MS } from "../controller/quorum/cluster-bootstrap.ts";
 export type { StorageTuning } from "../node/storage.ts";
-export type { NodeAssembly } from "./components.ts";
-export { inspectNode } from "./inspect-node.ts";
 export { readMetrics } from "./read-metrics.ts";
 
 // Cluster metadata

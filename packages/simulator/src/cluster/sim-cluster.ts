@@ -1,5 +1,5 @@
 import type { BrokerNode } from "@chronik/broker";
-import { inspectNode, type NodeAssembly } from "@chronik/broker/testing";
+import { assemblyOf, type NodeAssembly } from "@chronik/broker/internal";
 import { type ProcessPorts, SimMachine } from "../machine/sim-machine.ts";
 import type { Death } from "../machine/sim-process.ts";
 import type { SimNetwork } from "../network/sim-network.ts";
@@ -102,7 +102,7 @@ export class SimCluster {
   /** Returns a node's components for inspection, or null while it is down or its storage is not open. */
   inspect(id: number): NodeAssembly | null {
     const node = this.node(id);
-    return node === null ? null : inspectNode(node);
+    return node === null ? null : assemblyOf(node);
   }
 
   /** Adds a machine without starting it. Its node joins the cluster on start. */

@@ -20,7 +20,7 @@ function setup({ enable = true } = {}) {
   const topics = [{ name: TOPIC, numPartitions: 4, replicationFactor: 3 }];
   expect(client.request(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(0);
   for (let batch = 0; batch < 10; batch++) client.produceAcked(TOPIC, ["x".repeat(RATE / 2)]);
-  const image = () => world.cluster.inspect(world.cluster.readyNodes[0]!)!.metadata.image;
+  const image = () => world.cluster.inspect(world.cluster.readyNodes[0]!)!.log.metadata.image;
   const partitions = () => [...image().topics.values()].flatMap((topic) => topic.partitions);
   const moving = () => partitions().filter(({ reassignment }) => reassignment !== undefined);
   return {
@@ -53,7 +53,7 @@ describe("automatic rebalancing", () => {
     join();
     world.until(() => moving()[0]?.partition === 0);
     world.queue.runFor(2000);
-    const received = world.cluster.inspect(4)!.replicas.all()[0]!.replica.log.sizeBytes;
+    const received = world.cluster.inspect(4)!.services.replicas.all()[0]!.replica.log.sizeBytes;
     expect(received / RATE).toBeGreaterThan(1.5);
     expect(received / RATE).toBeLessThan(2.6);
     const controller = world.cluster.machine(world.cluster.node(4)!.status()!.raft.leader!);

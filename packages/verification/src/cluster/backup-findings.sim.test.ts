@@ -42,13 +42,13 @@ function setup() {
   const store = new SimStore(backup, world.queue, world.streams.stream("object store"));
   const { cluster, queue } = world;
   world.startAll();
-  world.until(() => cluster.inspect(1)!.metadata.image.backupHead !== undefined);
+  world.until(() => cluster.inspect(1)!.log.metadata.image.backupHead !== undefined);
   const client = new TestClient(world);
   const findings = (kinds: RegExp, nodes = cluster.readyNodes) =>
     nodes.flatMap((node) =>
       cluster
         .inspect(node)!
-        .health!.report()
+        .health.checks!.report()
         .findings.filter(({ kind }) => kinds.test(kind)),
     );
   return {
@@ -125,7 +125,7 @@ it("does not report a late backup on a node that has been frozen", () => {
   cluster.machine(frozen).pause();
   world.queue.runFor(2 * KNOBS.ageMsMax);
   cluster.machine(frozen).resume();
-  const { metadata } = cluster.inspect(frozen)!;
+  const { metadata } = cluster.inspect(frozen)!.log;
   const before = metadata.image.nodes.get(frozen);
   world.until(() => metadata.image.nodes.get(frozen) !== before && !metadata.image.nodes.get(frozen)!.fenced);
   expect(watch(3000)).toEqual([]);

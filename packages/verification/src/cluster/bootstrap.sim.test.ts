@@ -20,7 +20,7 @@ function topicCount(world: TestCluster, node: NodeId): number | undefined {
 }
 
 function instanceId(world: TestCluster, node: NodeId): string | undefined {
-  return world.cluster.inspect(node)?.metadata.image.clusterInstanceId;
+  return world.cluster.inspect(node)?.log.metadata.image.clusterInstanceId;
 }
 
 function leader(world: TestCluster, node: NodeId): NodeId | null | undefined {
@@ -32,7 +32,7 @@ function running(seed: number): TestCluster {
   const world = new TestCluster({ seed, knobs: MAJORITY });
   world.startAll();
   new TestClient(world).createTopic(TOPIC);
-  const isWritten = (id: NodeId) => world.cluster.inspect(id)?.quorum.configuration.identities?.length === 3;
+  const isWritten = (id: NodeId) => world.cluster.inspect(id)?.voting.quorum.configuration.identities?.length === 3;
   world.until(() => world.cluster.ids.every(isWritten));
   // Wait until that is durable on every node.
   world.queue.runFor(100);
@@ -124,7 +124,9 @@ describe.each(seeds(2))("initial voters with empty directories, seed %i", (seed)
     for (const id of [1, 2]) {
       loseDisks(world, id);
       start(world, id);
-      world.until(() => world.cluster.ids.every((each) => world.cluster.inspect(each)?.quorum.isVoter(id) === true));
+      world.until(() =>
+        world.cluster.ids.every((each) => world.cluster.inspect(each)?.voting.quorum.isVoter(id) === true),
+      );
       world.until(() => world.cluster.readyNodes.length === 3);
       world.until(() => world.isr(TOPIC, id).length === 3);
     }
@@ -181,12 +183,12 @@ describe.each(seeds(2))("initial voters with empty directories, seed %i", (seed)
     const reportsOtherCluster = () =>
       world.cluster
         .inspect(3)!
-        .health.report()
+        .health.checks.report()
         .findings.some(({ kind }) => kind === "otherCluster");
     expect(reportsOtherCluster()).toBe(true);
     loseDisks(world, 1, 2);
     start(world, 1, 2);
-    const voters = () => world.cluster.inspect(3)!.quorum.configuration.voters.join();
+    const voters = () => world.cluster.inspect(3)!.voting.quorum.configuration.voters.join();
     world.until(() => world.cluster.readyNodes.length === 3 && voters() === "1,2,3");
     world.until(() => world.isr(TOPIC, 3).length === 3);
     expect(reportsOtherCluster()).toBe(false);
@@ -227,7 +229,7 @@ describe.each(seeds(2))("initial voters with empty directories, seed %i", (seed)
     const [best] = rankSurvivors(commits);
     recover(world, best!.survivor.id);
     start(world, 1, 2, 3, 4, 5);
-    const voters = () => world.cluster.inspect(best!.survivor.id)?.quorum.configuration.voters.join();
+    const voters = () => world.cluster.inspect(best!.survivor.id)?.voting.quorum.configuration.voters.join();
     world.until(() => world.cluster.readyNodes.length === 5 && voters() === "1,2,3,4,5", 60_000);
     expect(world.cluster.ids.map((id) => topicCount(world, id))).toEqual([1, 1, 1, 1, 1]);
     expect(world.fatal).toEqual([]);
@@ -236,7 +238,7 @@ describe.each(seeds(2))("initial voters with empty directories, seed %i", (seed)
 
 describe("metadata that is rebuilt on node 1", () => {
   function rebuilt(world: TestCluster) {
-    const { directoryId } = world.cluster.inspect(1)!.metadata.image.nodes.get(1)!;
+    const { directoryId } = world.cluster.inspect(1)!.log.metadata.image.nodes.get(1)!;
     const incarnation = "f".repeat(32);
     const machine = world.cluster.machine(1);
     machine.kill();

@@ -76,7 +76,7 @@ describe.each(seeds(2))("three nodes, seed %i", (seed) => {
     world.cluster.machine(wiped).start();
     world.until(() => world.isr(TOPIC, leader).length === 2);
     world.until(() => world.isr(TOPIC, leader).includes(wiped));
-    world.until(() => world.cluster.ids.every((id) => world.cluster.inspect(id)!.quorum.isVoter(wiped)));
+    world.until(() => world.cluster.ids.every((id) => world.cluster.inspect(id)!.voting.quorum.isVoter(wiped)));
     world.cluster.machine(leader).kill();
     client.produceAcked(TOPIC, ["after"]);
     world.eventually(() => client.offset(TOPIC, -1) === 11);

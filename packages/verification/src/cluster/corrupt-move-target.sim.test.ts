@@ -56,7 +56,9 @@ describe("the corrupt target of a move", () => {
     const { world, machine, corrupt, scrubberOf } = cluster;
     interruptMove(cluster, 12);
     for (const record of [0, 10]) corrupt(2, record);
-    const { wal, replicas } = world.cluster.inspect(2)!;
+    const assembly = world.cluster.inspect(2)!;
+    const { wal } = assembly.storage;
+    const { replicas } = assembly.services;
     const scrub = vi.spyOn(wal!.scrubber, "scrubLog").mockImplementation(() => {
       throw new Error("too many open files");
     });

@@ -48,7 +48,7 @@ function setUp(...args: ConstructorParameters<typeof BackedUpCluster>) {
     client.request(coordinator(groupId), offsetFetch, { groupId, topics: null, requireStable: true }, { version: 7 })!;
   const logCount = () =>
     world.cluster.liveNodes.flatMap((node) =>
-      [...world.cluster.inspect(node)!.wal.partitions()].filter((log) => log.topicId === topicId),
+      [...world.cluster.inspect(node)!.storage.wal.partitions()].filter((log) => log.topicId === topicId),
     ).length;
   const findings = () =>
     client.request(rig.node, describeHealth, {})!.health!.findings.filter(({ kind }) => /deletedTopic/i.test(kind));
@@ -320,7 +320,7 @@ it("a deletion through a node without a backup waits for the backup, until no no
   expect([client.consume(TOPIC), logCount()]).toEqual([["early", "late"], 0]);
   for (const node of [1, 2, 3]) restart(node, false);
   deleteThrough(3);
-  expect(cluster.inspect(3)!.metadata.image.deletedTopics).toBeUndefined();
+  expect(cluster.inspect(3)!.log.metadata.image.deletedTopics).toBeUndefined();
 });
 
 it("the search for a deleted topic reads few points, and still finds a later one that was discarded", () => {

@@ -131,7 +131,7 @@ it("a learner rejoins the only voter after that has lost its journal", () => {
   for (const node of [2, 1]) world.cluster.machine(node).kill();
   world.cluster.machine(1).disk.remove("/data/journal");
   world.startAll();
-  expect(world.cluster.inspect(2)!.quorum.configuration).toMatchObject({ voters: [1], learners: [2] });
+  expect(world.cluster.inspect(2)!.voting.quorum.configuration).toMatchObject({ voters: [1], learners: [2] });
   // The high watermark needs the follower.
   world.eventually(() => client.consume(TOPIC).length > 0);
   expect([client.consume(TOPIC), world.fatal]).toEqual([EARLY, []]);

@@ -29,7 +29,7 @@ function setup(seed: number, { controllerLeads = false, minInSync = 2, electionT
   client.request(controller, createTopics, { topics: [topic], timeoutMs: 5000 });
   client.produceAcked(TOPIC, ["first"]);
   queue.runFor(3000 + ((seed * 137) % 500));
-  const partitionOn = (node: number) => cluster.inspect(node)!.replicas.all()[0]!.image;
+  const partitionOn = (node: number) => cluster.inspect(node)!.services.replicas.all()[0]!.image;
   const cut = (node: number, ...others: number[]) => world.network.block(split([hostOf(node)], others.map(hostOf)));
   const stall = (node: number, durationMs: number) => {
     cluster.machine(node).pause();
@@ -46,7 +46,7 @@ function setup(seed: number, { controllerLeads = false, minInSync = 2, electionT
 }
 
 function reportsLink(cluster: TestCluster["cluster"], node: number): boolean {
-  const { findings } = cluster.inspect(node)!.health.report();
+  const { findings } = cluster.inspect(node)!.health.checks.report();
   return findings.some(({ kind }) => kind === "unreachableNode");
 }
 
@@ -90,7 +90,7 @@ describe.each(seeds(3))("with the server's timeouts, seed %i", (seed) => {
       const partitionsOn = (node: number) => {
         return cluster
           .inspect(node)!
-          .replicas.all()
+          .services.replicas.all()
           .map(({ image }) => image);
       };
       const { term } = raftOf(controller);
@@ -121,7 +121,7 @@ describe.each(seeds(3))("with the server's timeouts, seed %i", (seed) => {
 
   it("a voter of an older version does not become the controller, and the node that is cut off is fenced", () => {
     const { world, cluster, controller, leader, follower, raftOf, partitionOn, cut } = setup(seed);
-    for (const handler of cluster.inspect(follower)!.placement.peerHandlers)
+    for (const handler of cluster.inspect(follower)!.control.placement.peerHandlers)
       vi.spyOn(handler, "handle").mockReturnValue();
     cut(controller, leader);
     world.until(() => partitionOn(follower).leader === follower, SESSION_TIMEOUT_MS + 500);
@@ -131,7 +131,7 @@ describe.each(seeds(3))("with the server's timeouts, seed %i", (seed) => {
   it("a node that is reachable but ignores Raft is fenced without moving the controller", () => {
     const { world, cluster, controller, leader, follower, raftOf, partitionOn } = setup(seed);
     const { term } = raftOf(controller);
-    vi.spyOn(cluster.inspect(leader)!.quorum, "accepts").mockReturnValue(false);
+    vi.spyOn(cluster.inspect(leader)!.voting.quorum, "accepts").mockReturnValue(false);
     world.until(() => partitionOn(follower).leader === follower, SESSION_TIMEOUT_MS + 500);
     expect(raftOf(follower)).toMatchObject({ leader: controller, term });
   });

@@ -9,7 +9,7 @@ import { TestCluster } from "./testing/test-cluster.ts";
 const TOPIC = "t";
 
 function voters(world: TestCluster, node: NodeId): readonly NodeId[] {
-  return world.cluster.inspect(node)?.quorum.configuration.voters ?? [];
+  return world.cluster.inspect(node)?.voting.quorum.configuration.voters ?? [];
 }
 
 function fenced(world: TestCluster, node: NodeId): NodeId[] {
@@ -19,13 +19,13 @@ function fenced(world: TestCluster, node: NodeId): NodeId[] {
 
 /** Returns the number of voters whose directory id is recorded in the configuration. */
 function knownDirectoryCount(world: TestCluster, node: NodeId): number {
-  return world.cluster.inspect(node)?.quorum.configuration.identities?.length ?? 0;
+  return world.cluster.inspect(node)?.voting.quorum.configuration.identities?.length ?? 0;
 }
 
 /** Unregisters a node from the cluster. */
 function unregister(world: TestCluster, nodeId: NodeId): void {
   const [node] = world.cluster.readyNodes.filter((id) => id !== nodeId);
-  const { metadata } = world.cluster.inspect(node!)!;
+  const { metadata } = world.cluster.inspect(node!)!.log;
   const nodeEpoch = metadata.image.nodes.get(nodeId)!.nodeEpoch;
   let error: number | undefined;
   metadata.propose({ kind: "unregisterNode", nodeId, nodeEpoch }, { timeoutMs: 10_000 }, (result) => {
@@ -38,7 +38,7 @@ function unregister(world: TestCluster, nodeId: NodeId): void {
 /** Transfers metadata quorum leadership to the node. */
 function transferLeadershipTo(world: TestCluster, node: NodeId): boolean {
   const leader = world.cluster.node(node)?.status()?.raft.leader ?? null;
-  if (leader !== null && leader !== node) world.cluster.inspect(leader)?.loop.transferLeadership(node);
+  if (leader !== null && leader !== node) world.cluster.inspect(leader)?.log.loop.transferLeadership(node);
   return leader === node;
 }
 

@@ -32,7 +32,7 @@ describe.each(seeds(2))("nodes 0, 1 and 2, seed %i", (seed) => {
     cluster.machine(0).wipe();
     cluster.machine(0).start();
     world.until(isHealthy);
-    world.until(() => cluster.ids.every((id) => cluster.inspect(id)!.quorum.isVoter(0)));
+    world.until(() => cluster.ids.every((id) => cluster.inspect(id)!.voting.quorum.isVoter(0)));
     const other = client.leader(TOPIC, 0) === 1 ? 1 : 2;
     cluster.machine(other).kill();
     client.produceAcked(TOPIC, ["third"]);

@@ -64,7 +64,7 @@ it("a restart between two partial repairs does not forget the rest", () => {
   const { world, machine, corrupt, scrubberOf } = corruptibleCluster([1, 2], { ...PAUSED, segmentBytes: 4096 });
   for (const record of [3, 4, 5, 6, 7]) corrupt(2, record);
   corrupt(1, 3);
-  scrubberOf(2).readFailed(world.cluster.inspect(2)!.replicas!.all()[0]!, { offset: 3, position: 0 });
+  scrubberOf(2).readFailed(world.cluster.inspect(2)!.services.replicas!.all()[0]!, { offset: 3, position: 0 });
   world.until(() => scrubberOf(2).totals.repairs > 0);
   machine(2).terminate();
   world.until(() => !machine(2).isUp);

@@ -32,7 +32,7 @@ function setUp(configs: Record<string, string> = {}, idleMsMax = DAY_MS) {
   const { world, client } = rig;
   rig.create(TARGET, [1], { ...SOURCE, ...configs });
   rig.create(SCHEDULE, [1], { "chronik.schedule.target": TARGET, "cleanup.policy": "compact" });
-  const replicas = () => world.cluster.inspect(1)!.replicas;
+  const replicas = () => world.cluster.inspect(1)!.services.replicas;
   const partition = (name: string) => replicas().partition(rig.image.topicIdByName.get(name)!, 0)!;
   const schedule = (value: string, fields: Record<string, string | number>) => {
     const headers = Object.entries(fields).map(([key, each]) => ({ key: `chronik-${key}`, value: bytes(`${each}`) }));

@@ -55,7 +55,7 @@ describe("the _schemas topic", () => {
     const topicDefaults = { ...STANDARD_TOPIC_CONFIG, flushMessages: 1000 };
     const broker = { topicDefaults, uncleanElections: true, partitionCountDefault: 4, replicationFactorDefault: 1 };
     const { world, log } = setup({ broker });
-    const topics = () => [...world.cluster.inspect(2)!.metadata.image.topics.values()];
+    const topics = () => [...world.cluster.inspect(2)!.log.metadata.image.topics.values()];
     expect(log.read(2)).toEqual({ logId: "", records: [], nextOffset: 0, endOffset: 0, highestId: 0 });
     expect(topics()).toEqual([]);
     expect(log.append(2, ["a", "b"])).toBe(true);
@@ -82,7 +82,7 @@ describe("the _schemas topic", () => {
       broker: { partitionCountDefault: 4, autoCreateTopics: true },
     });
     client.request(1, metadata, { topics: [{ name: SCHEMAS }], allowAutoTopicCreation: true });
-    const topic = () => [...world.cluster.inspect(1)!.metadata.image.topics.values()][0];
+    const topic = () => [...world.cluster.inspect(1)!.log.metadata.image.topics.values()][0];
     world.until(() => topic() !== undefined);
     expect([topic()!.partitions.length, topic()!.configs.get("cleanup.policy")]).toEqual([1, "compact"]);
     expect(log.append(1, ["a"])).toBe(true);
@@ -263,7 +263,7 @@ describe("the schema log", () => {
     const other = followers.find((id) => id !== successor)!;
     expect(world.replica(successor, SCHEMAS)!.highWatermark).toBe(1);
     // Delays the follower's report, but not the Raft messages.
-    const { replicas } = world.cluster.inspect(successor)!;
+    const { replicas } = world.cluster.inspect(successor)!.services;
     const { onMessage } = replicas;
     const held: Parameters<typeof onMessage>[] = [];
     replicas.onMessage = (...message) => held.push(message);

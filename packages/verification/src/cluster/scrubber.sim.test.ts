@@ -24,7 +24,7 @@ describe("the scrubber", () => {
     const scrubber = scrubberOf(1);
     const partition = world.cluster
       .inspect(1)!
-      .replicas.all()
+      .services.replicas.all()
       .find(({ topic }) => topic === TOPIC)!;
     // The scrubber is paused, and a read finds only the first batch.
     scrubber.readFailed(partition, { offset: 0, position: 0 });
@@ -40,7 +40,7 @@ describe("the scrubber", () => {
     // Both repairs are proposed before either is decided.
     const held: (() => void)[] = [];
     for (const node of [1, 2]) {
-      const { metadata } = world.cluster.inspect(node)!;
+      const { metadata } = world.cluster.inspect(node)!.log;
       const propose = metadata.propose.bind(metadata);
       metadata.propose = (...args) => {
         if (args[0].kind !== "repairReplica" || held.length === 2) return propose(...args);
@@ -144,7 +144,7 @@ describe("the scrubber", () => {
       machine(1).terminate();
       world.until(() => !machine(1).isUp);
     };
-    const log = `${world.cluster.inspect(1)!.metadata.image.topicIdByName.get(TOPIC)}-0`;
+    const log = `${world.cluster.inspect(1)!.log.metadata.image.topicIdByName.get(TOPIC)}-0`;
     setRate("128");
     machine(1).kill();
     restart(`${log} 13 77\n`, () => scrubberOf(1).totals.readBytes > 0);

@@ -31,7 +31,7 @@ function setup(seed: number, nodeCount: number, storage = SMALL_STORAGE) {
     return client.produce(TOPIC, [value], { node: client.leader(TOPIC, 0, node)! })?.errorCode;
   };
   const accept = (node: number, value: string) => world.eventually(() => write(node, value) === 0);
-  const instanceOf = (id: number) => cluster.inspect(id)?.metadata.image.clusterInstanceId;
+  const instanceOf = (id: number) => cluster.inspect(id)?.log.metadata.image.clusterInstanceId;
   return { world, cluster, broker, client, each, serve, write, accept, instanceOf };
 }
 
@@ -41,7 +41,7 @@ function grown(seed: number) {
   const { world, cluster, broker, each, serve, accept } = scene;
   broker.replicationFactorDefault = null;
   serve(1, cluster.add().id, cluster.add().id);
-  world.until(() => cluster.inspect(1)!.quorum.configuration.voters.length === 3);
+  world.until(() => cluster.inspect(1)!.voting.quorum.configuration.voters.length === 3);
   accept(1, "before");
   world.until(() => world.isr(TOPIC, 2).length === 3);
   world.queue.runFor(1000);
@@ -55,7 +55,7 @@ describe.each(seeds(3))("seed %i", (seed) => {
     const { world, cluster, client, serve, instanceOf } = grown(seed);
     serve(1);
     expect(instanceOf(1)).toBe(instanceOf(2));
-    world.until(() => world.isr(TOPIC, 1).length === 3 && cluster.inspect(2)!.quorum.isVoter(1));
+    world.until(() => world.isr(TOPIC, 1).length === 3 && cluster.inspect(2)!.voting.quorum.isVoter(1));
     expect(client.consume(TOPIC)).toEqual(["before"]);
   });
 
@@ -71,7 +71,7 @@ describe.each(seeds(3))("seed %i", (seed) => {
     expect(write(1, "late")).toBe(errorCodes.NOT_ENOUGH_REPLICAS);
     expect(client.consume(TOPIC, 1)).toEqual(["young"]);
     accept(2, "old");
-    expect(cluster.inspect(1)!.health.report().findings).toContainEqual(
+    expect(cluster.inspect(1)!.health.checks.report().findings).toContainEqual(
       expect.objectContaining({ kind: "otherCluster" }),
     );
 
@@ -137,6 +137,6 @@ describe.each(seeds(3))("seed %i", (seed) => {
     each("kill", 1);
     world.queue.runFor(500);
     serve(1, 2, 3);
-    expect(cluster.inspect(1)!.metadata.image.nodes.size).toBe(3);
+    expect(cluster.inspect(1)!.log.metadata.image.nodes.size).toBe(3);
   });
 });

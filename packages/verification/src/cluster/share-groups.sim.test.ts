@@ -31,7 +31,7 @@ function setUp() {
     const response = client.request(found.nodeId, alterShareGroupOffsets, { groupId, topics })!;
     return response.errorCode === 0 && response.responses[0]!.partitions[0]!.errorCode === 0;
   });
-  const { topicId } = [...world.cluster.inspect(1)!.metadata.image.topics.values()].find((t) => t.name === "jobs")!;
+  const { topicId } = [...world.cluster.inspect(1)!.log.metadata.image.topics.values()].find((t) => t.name === "jobs")!;
   const fetch = (node: number, memberId: string, shareSessionEpoch: number, maxRecords: number) => {
     const topics = [{ topicId, partitions: [{ partitionIndex: 0 }] }];
     const limits = { maxWaitMs: 5000, maxRecords, shareAcquireMode: shareAcquireModes.recordLimit };
@@ -47,7 +47,7 @@ it("locks, sessions and pending acknowledgements outlast the removal of follower
   const { world, client, groupId, topicId, fetch } = setUp();
   const leader = client.leader("jobs", 0)!;
   expect(fetch(leader, "a", 0, 2)?.acquiredRecords).toMatchObject([{ firstOffset: 0, lastOffset: 1 }]);
-  const topicsOf = () => [...world.cluster.inspect(leader)!.metadata.image.topics.values()];
+  const topicsOf = () => [...world.cluster.inspect(leader)!.log.metadata.image.topics.values()];
   const before = topicsOf();
   expect(before.map(({ name }) => name).sort()).toEqual(["__consumer_offsets", "__share_group_state", "jobs"]);
   const removeFollowers = (keptCount: number) => {
@@ -116,7 +116,8 @@ it("a leader stores its state again after the state topic has lost it", () => {
   const leader = client.leader("jobs", 0)!;
   const [current = 0, stale = 0] = world.cluster.ids.filter((id) => id !== leader);
   const name = "__share_group_state";
-  const state = () => [...world.cluster.inspect(leader)!.metadata.image.topics.values()].find((t) => t.name === name)!;
+  const state = () =>
+    [...world.cluster.inspect(leader)!.log.metadata.image.topics.values()].find((t) => t.name === name)!;
   const numbers = state().partitions.map(({ partition }) => partition);
   const configs = [{ name: "min.insync.replicas", configOperation: 0, value: "1" }];
   client.request(leader, incrementalAlterConfigs, {

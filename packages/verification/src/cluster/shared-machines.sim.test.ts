@@ -21,7 +21,7 @@ const machineOf = (node: number) => Math.ceil(node / 2);
 
 /** Returns the machines that host each partition's replicas, according to a node's metadata. */
 function machines(world: TestCluster, topic: string, node = 1): string[] {
-  const { image } = world.cluster.inspect(node)!.metadata;
+  const { image } = world.cluster.inspect(node)!.log.metadata;
   const { partitions = [] } = image.topics.get(image.topicIdByName.get(topic) ?? "") ?? {};
   return partitions.map(({ replicas }) => replicas.map(machineOf).sort().join());
 }
@@ -49,7 +49,10 @@ describe.each([1, 2])("machines with two nodes each, seed %i", (seed) => {
     expect(client.request(4, addRaftVoter, desiredRole)?.errorMessage).toMatch(
       /^node 2 is on the same host as voter 1;/,
     );
-    expect(world.cluster.inspect(1)?.quorum.configuration).toMatchObject({ voters: FIRST_NODES, learners: [2, 4, 6] });
+    expect(world.cluster.inspect(1)?.voting.quorum.configuration).toMatchObject({
+      voters: FIRST_NODES,
+      learners: [2, 4, 6],
+    });
     expect(world.fatal).toEqual([]);
   });
 

@@ -21,9 +21,9 @@ function setup({ isController = false, knobs = {} as ClusterKnobs } = {}) {
   client.produceAcked(TOPIC, ["before"]);
   const leader = client.leader(TOPIC, 0)!;
   const others = cluster.ids.filter((id) => id !== leader);
-  const controller = () => cluster.ids.find((id) => cluster.inspect(id)?.loop.basicStatus().ready);
+  const controller = () => cluster.ids.find((id) => cluster.inspect(id)?.log.loop.basicStatus().ready);
   const wanted = isController ? leader : (others[0] ?? leader);
-  cluster.simNode(controller()!)!.post(() => cluster.inspect(controller()!)!.loop.transferLeadership(wanted));
+  cluster.simNode(controller()!)!.post(() => cluster.inspect(controller()!)!.log.loop.transferLeadership(wanted));
   world.until(() => controller() === wanted);
   // The controller records the directories of the voters shortly after the start.
   queue.runFor(2000);
@@ -31,7 +31,7 @@ function setup({ isController = false, knobs = {} as ClusterKnobs } = {}) {
     ...{ world, cluster, queue, client, leader, others, controller },
     device: (id: number) => cluster.machine(id).device,
     send: (node: number, value: string) => client.send(node, produce, produceBody(TOPIC, [value], {}), { version: 9 }),
-    isRecorded: (id: number) => cluster.inspect(controller()!)?.metadata.image.nodes.get(id)?.diskStalled === true,
+    isRecorded: (id: number) => cluster.inspect(controller()!)?.log.metadata.image.nodes.get(id)?.diskStalled === true,
   };
 }
 
@@ -45,7 +45,7 @@ describe.each([false, true])("a leader's disk stalls; it is the controller: %s",
     const successor = client.leader(TOPIC, 0, leader)!;
     expect([successor, controller()]).not.toContain(leader);
     expect(client.produce(TOPIC, ["during"], { node: successor })?.errorCode).toBe(errorCodes.NONE);
-    const { findings } = cluster.inspect(leader)!.health.report();
+    const { findings } = cluster.inspect(leader)!.health.checks.report();
     expect(findings.find(({ kind }) => kind === "stalledDisk")).toMatchObject({
       isProblem: true,
       message: `the disk of node ${leader} has stalled: writes to /data/journal do not complete`,
@@ -56,7 +56,7 @@ describe.each([false, true])("a leader's disk stalls; it is the controller: %s",
     world.eventually(() => coordinator()?.errorCode === errorCodes.NONE, 3000);
     expect(coordinator()?.nodeId).not.toBe(leader);
     queue.runFor(3 * TIMEOUT_MS);
-    expect(cluster.inspect(controller()!)!.metadata.image.nodes.get(leader)?.fenced).toBe(false);
+    expect(cluster.inspect(controller()!)!.log.metadata.image.nodes.get(leader)?.fenced).toBe(false);
 
     device(leader).unstall();
     queue.runFor(TIMEOUT_MS);
@@ -73,7 +73,7 @@ describe.each([false, true])("a leader's disk stalls; it is the controller: %s",
     device(leader).stall();
     send(leader, "waiting");
     world.until(() => cluster.node(leader)!.diskStall?.isFailedOver === true, FAILOVER_MS);
-    const { metadata } = cluster.inspect(controller()!)!;
+    const { metadata } = cluster.inspect(controller()!)!.log;
     // More appends than Raft sends without an acknowledgment.
     for (let count = 0; count < 270; count++) {
       let isApplied = false;
@@ -85,7 +85,7 @@ describe.each([false, true])("a leader's disk stalls; it is the controller: %s",
       world.until(() => isApplied);
     }
     world.queue.runFor(1000);
-    expect(cluster.inspect(leader)!.metadata.image.appliedIndex).toBe(metadata.image.appliedIndex);
+    expect(cluster.inspect(leader)!.log.metadata.image.appliedIndex).toBe(metadata.image.appliedIndex);
   });
 });
 
@@ -99,7 +99,7 @@ it("a follower whose disk stalls stops delaying producers", () => {
 
 it("nothing moves if all disks stall for longer than the allowed lag, and recover one after another", () => {
   const { world, cluster, queue, client, leader, others, controller, device, send } = setup();
-  const state = () => [controller(), cluster.inspect(leader)!.metadata.image.appliedIndex];
+  const state = () => [controller(), cluster.inspect(leader)!.log.metadata.image.appliedIndex];
   const before = state();
   for (const id of cluster.ids) device(id).stall();
   send(leader, "waiting");

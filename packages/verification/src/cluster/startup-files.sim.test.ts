@@ -27,7 +27,7 @@ function setup({ nodeCount = 1, intervalMs = 500, raftSnapshotEntries = 10_000 }
     world,
     machine,
     create,
-    scrubber: () => world.cluster.inspect(1)!.scrubber!,
+    scrubber: () => world.cluster.inspect(1)!.maintenance.scrubber!,
     /** Flips a bit in `meta.properties`, or in the topic's name in every file below a path. */
     corrupt(prefix: string, node = 1): void {
       const target = world.cluster.machine(node);
@@ -93,12 +93,14 @@ it("sends a follower an intact snapshot although the stored ones are corrupt", (
   world.queue.runFor(2000);
   for (const name of ["a", "b", "c"]) create(name);
   world.queue.runFor(100);
-  const { raftLog } = world.cluster.inspect(1)!;
+  const { raftLog } = world.cluster.inspect(1)!.storage;
   for (const node of [1, 2]) corrupt("/data/raft/", node);
   const missed = raftLog.snapshot()!.index;
   world.cluster.machine(3).start();
   world.until(() => world.cluster.readyNodes.includes(3));
-  const { metadata, raftLog: received } = world.cluster.inspect(3)!;
+  const assembly = world.cluster.inspect(3)!;
+  const { metadata } = assembly.log;
+  const received = assembly.storage.raftLog;
   expect(received.firstIndex()).toBeGreaterThan(missed);
   expect([...metadata.image.topicIdByName.keys()].sort()).toEqual(["a", "b", "c", TOPIC]);
 });

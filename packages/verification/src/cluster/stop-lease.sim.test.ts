@@ -55,7 +55,7 @@ it("only the holder reports the lease in its health report, until it expires", (
     cluster.ids.flatMap((node) =>
       cluster
         .inspect(node)!
-        .health.report()
+        .health.checks.report()
         .findings.filter(({ kind }) => kind === "stopLease"),
     );
   expect([ask(1, false).ok, notes()]).toEqual([true, []]);
@@ -78,7 +78,7 @@ describe.each(seeds(3))("seed %i", (seed) => {
     const holder = controller();
     const [next, third] = others(holder) as [number, number];
     expect(ask(holder).ok).toBe(true);
-    cluster.simNode(holder)!.post(() => cluster.inspect(holder)!.loop.transferLeadership(next));
+    cluster.simNode(holder)!.post(() => cluster.inspect(holder)!.log.loop.transferLeadership(next));
     world.until(() => cluster.ids.every((node) => controller(node) === next));
     world.queue.runFor(500);
     expect([ask(next), ask(third), ask(holder).ok]).toEqual([heldBy(holder), heldBy(holder), true]);
@@ -234,8 +234,8 @@ it.each([true, false])("upgraded nodes exclude each other beside an older node (
   vi.spyOn(levels, "FEATURE_LEVEL", "get").mockImplementation(() => level);
   const { world, cluster, queue, askAll, controller, stop, start } = setup(1);
   // The mocked level applies to all nodes, so node 3 would raise it as the controller.
-  cluster.inspect(3)!.featureUpgrade.stop();
-  vi.spyOn(cluster.inspect(3)!.featureUpgrade, "start").mockReturnValue();
+  cluster.inspect(3)!.control.featureUpgrade.stop();
+  vi.spyOn(cluster.inspect(3)!.control.featureUpgrade, "start").mockReturnValue();
   level = levels.LEVELS.safeguards;
   for (const node of [1, 2]) {
     stop(node);
@@ -243,9 +243,10 @@ it.each([true, false])("upgraded nodes exclude each other beside an older node (
     queue.runFor(3000);
   }
   // An older version does not respond to requests that it does not know.
-  for (const handler of cluster.inspect(3)!.stopArbiter.peerHandlers) vi.spyOn(handler, "handle").mockReturnValue();
+  for (const handler of cluster.inspect(3)!.stopping.stopArbiter.peerHandlers)
+    vi.spyOn(handler, "handle").mockReturnValue();
   const [from, to] = [controller(), oldControls ? 3 : 1];
-  cluster.simNode(from)!.post(() => cluster.inspect(from)!.loop.transferLeadership(to));
+  cluster.simNode(from)!.post(() => cluster.inspect(from)!.log.loop.transferLeadership(to));
   world.until(() => cluster.ids.every((node) => controller(node) === to));
   queue.runFor(500);
   expect(cluster.node(1)!.status()!.featureLevel).toBe(levels.LEVELS.backup);

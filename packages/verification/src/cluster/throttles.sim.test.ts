@@ -17,7 +17,7 @@ function setup() {
   const sizeOf = (topic: string, node: number) =>
     world.cluster
       .inspect(node)!
-      .replicas.all()
+      .services.replicas.all()
       .find((partition) => partition.topic === topic)?.replica.log.sizeBytes ?? 0;
   return {
     world,

@@ -80,7 +80,7 @@ function slowRemoval(target: number[], prepare: (cluster: Cluster) => void = () 
 }
 
 function replicasOf({ world }: Cluster) {
-  return [...world.cluster.inspect(3)!.metadata.image.topics.values()][0]!.partitions[0]!.replicas;
+  return [...world.cluster.inspect(3)!.log.metadata.image.topics.values()][0]!.partitions[0]!.replicas;
 }
 
 it.each([[[2]], [[2, 3]]])("a removal outlasts its request until a replica of %j is verified", (target) => {
@@ -104,7 +104,7 @@ it("a removal continues after a crash of the replica that is being verified", ()
 
 it("a verification keeps its progress while another remaining replica restarts", () => {
   const { world, machine, scrubberOf } = slowRemoval([2, 3]);
-  const scrubLog = vi.spyOn(world.cluster.inspect(2)!.wal!.scrubber, "scrubLog");
+  const scrubLog = vi.spyOn(world.cluster.inspect(2)!.storage.wal!.scrubber, "scrubLog");
   machine(3).kill();
   machine(3).start();
   world.queue.runFor(30_000);
@@ -119,7 +119,9 @@ it("logs that cannot be read do not keep others from being verified", () => {
   const assignments = partitions.map(({ partitionIndex }) => ({ partitionIndex, brokerIds: [1, 2] }));
   const topics = [{ name: "many", numPartitions: -1, replicationFactor: -1, assignments }];
   client.request(1, createTopics, { topics, timeoutMs: 5000 });
-  const { wal, metadata } = world.cluster.inspect(2)!;
+  const assembly = world.cluster.inspect(2)!;
+  const { wal } = assembly.storage;
+  const { metadata } = assembly.log;
   const scrubLog = wal!.scrubber.scrubLog.bind(wal!.scrubber);
   vi.spyOn(wal!.scrubber, "scrubLog").mockImplementation((key, options) => {
     if (key.partition < 8) throw new Error("permission denied");
@@ -141,7 +143,7 @@ it("canceling a removal keeps all replicas and ends the verification", () => {
 it("a removal stalls while the only intact copy is on a node that is down", () => {
   const cluster = slowRemoval([2], ({ corrupt }) => corrupt(2, 12));
   const stalls = () =>
-    [...cluster.world.cluster.inspect(2)!.health!.findings()].filter((each) => each?.kind === "stalledMove");
+    [...cluster.world.cluster.inspect(2)!.health.checks!.findings()].filter((each) => each?.kind === "stalledMove");
   cluster.machine(1).kill();
   cluster.world.queue.runFor(100_000);
   expect(stalls()).toMatchObject([{ message: expect.stringContaining("node 2 cannot verify its replica") }]);
@@ -159,7 +161,7 @@ it("a removal from a small log is complete when it is acknowledged", () => {
 it("a verification that fails is repeated before the other replica is removed", () => {
   const cluster = corruptibleCluster([1, 2], { minInsyncReplicas: 1, ...PAUSED });
   cluster.corrupt(2, 2);
-  vi.spyOn(cluster.world.cluster.inspect(2)!.wal!.scrubber, "scrubLog").mockImplementationOnce(() => {
+  vi.spyOn(cluster.world.cluster.inspect(2)!.storage.wal!.scrubber, "scrubLog").mockImplementationOnce(() => {
     throw new Error("too many open files");
   });
   change(cluster, [2]);
@@ -179,10 +181,10 @@ it("a cancellation waits only a second for a verification, because the move keep
 
 it("a node that is still starting does not end the verification of its replica", () => {
   const { world, machine, scrubberOf } = corruptibleCluster([1, 2], PAUSED);
-  const { key } = world.cluster.inspect(2)!.replicas!.all()[0]!;
+  const { key } = world.cluster.inspect(2)!.services.replicas!.all()[0]!;
   machine(2).kill();
   machine(2).start();
-  world.until(() => Boolean(world.cluster.inspect(2)?.scrubber));
+  world.until(() => Boolean(world.cluster.inspect(2)?.maintenance.scrubber));
   expect(world.cluster.readyNodes).not.toContain(2);
   const done = vi.fn();
   scrubberOf(2).conditions.verify(2, key, done);

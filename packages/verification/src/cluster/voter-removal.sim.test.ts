@@ -14,7 +14,9 @@ function setup(voters: number[]) {
   const remove = (brokerId: number, via: number): void => {
     const origin = { principal: "User:ANONYMOUS", clientHost: "operator", listener: "PLAINTEXT" };
     const context = { ...origin, apiVersion: 0, clientId: null, close: () => {} };
-    const { handlers, quorum } = cluster.inspect(via)!;
+    const assembly = cluster.inspect(via)!;
+    const { handlers } = assembly;
+    const { quorum } = assembly.voting;
     cluster.simNode(via)!.post(() =>
       handlers.get(unregisterBroker.key)!.handle({ brokerId }, context, (response) => {
         const { errorCode } = response as { errorCode?: number };

@@ -94,7 +94,9 @@ async function failOver(fault: Fault, { faults, random, client, inject }: Client
     followed: followed.toSorted(),
     delivered: [...delivered].sort(),
     stored: await readAll(client(all.slice(1))),
-    strayTopics: faults.otherClusters.flatMap((other) => [...other.inspect(node)!.metadata.image.topicIdByName.keys()]),
+    strayTopics: faults.otherClusters.flatMap((other) => [
+      ...other.inspect(node)!.log.metadata.image.topicIdByName.keys(),
+    ]),
   };
 }
 
@@ -146,7 +148,7 @@ it("rejects calls while every address belongs to another cluster, and resumes wh
     for (const end of ends) await end();
     await sender.send(recordOf("after"));
     const strayTopics = faults.otherClusters.flatMap((other) => [
-      ...other.inspect(other.ids[0]!)!.metadata.image.topicIdByName.keys(),
+      ...other.inspect(other.ids[0]!)!.log.metadata.image.topicIdByName.keys(),
     ]);
     return { error, stored: await readAll(client()), strayTopics };
   });

@@ -141,7 +141,7 @@ export class Accidents {
   #isKnown(node: number): boolean {
     const { cluster } = this.#context.world;
     if (!cluster.readyNodes.includes(node)) return false;
-    const epochs = cluster.ids.map((id) => cluster.inspect(id)?.metadata.image.nodes.get(node)?.nodeEpoch);
+    const epochs = cluster.ids.map((id) => cluster.inspect(id)?.log.metadata.image.nodes.get(node)?.nodeEpoch);
     return new Set(epochs).size === 1;
   }
 
@@ -208,7 +208,7 @@ export class Accidents {
   #canLoseDisk(node: number, exceptTopics: readonly string[] = []): boolean {
     const { cluster } = this.#context.world;
     const lost = [...this.#affectedNodes, node];
-    const committed = (id: number) => cluster.inspect(id)?.loop.basicStatus().commit ?? -1;
+    const committed = (id: number) => cluster.inspect(id)?.log.loop.basicStatus().commit ?? -1;
     const all = Math.max(...cluster.ids.map(committed));
     const hasMetadata = cluster.ids.some((id) => !lost.includes(id) && committed(id) === all);
     return hasMetadata && !this.#context.view.hasPendingProposals && this.#hasCopies(lost, exceptTopics);

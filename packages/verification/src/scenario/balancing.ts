@@ -1,6 +1,7 @@
 /** Applies a plan's replication throttles and automatic rebalancing to the cluster. */
+
 import type { BrokerOptions } from "@chronik/broker";
-import { inspectNode } from "@chronik/broker/testing";
+import { assemblyOf } from "@chronik/broker/internal";
 import type { EventQueue, SimCluster } from "@chronik/simulator/internal";
 import type { Knobs } from "./plan.ts";
 
@@ -36,14 +37,14 @@ export function throttleUntil(
     value: `${queue.nowMs < endMs ? throttle[`${side}BytesPerS`] : HEALING_BYTES_PER_S}`,
   }));
   const outdated = cluster.readyNodes.find((id) => {
-    const { image, pendingProposalCount } = cluster.inspect(id)!.metadata;
+    const { image, pendingProposalCount } = cluster.inspect(id)!.log.metadata;
     const configs = image.nodeConfigs.get(ALL_NODES);
     return pendingProposalCount === 0 && changes.some(({ name, value }) => configs?.get(name) !== value);
   });
   if (outdated !== undefined) {
     const command = { kind: "alterNodeConfigs", nodeId: ALL_NODES, replace: false, changes } as const;
     cluster.simNode(outdated)!.post((broker) => {
-      inspectNode(broker)!.metadata.propose(command, { timeoutMs: 2000 }, () => {});
+      assemblyOf(broker)!.log.metadata.propose(command, { timeoutMs: 2000 }, () => {});
     });
   }
   queue.after(RETRY_MS, () => throttleUntil(world, throttle, endMs));

@@ -195,7 +195,7 @@ export class BatchRot {
     const isFound = ({ id }: SimMachine) =>
       world.cluster
         .inspect(id)
-        ?.scrubber?.findings.some(
+        ?.maintenance.scrubber?.findings.some(
           (found) => found.kind === "replica" && `${found.topic}-${found.partition}` === this.#name,
         );
     // The scrubber reads every batch, so only the files show whether it has done its job.
@@ -212,7 +212,7 @@ export class BatchRot {
 
   /** The end of the records that a replica has moved to the store. Their files remain until its next checkpoint. */
   #tieredEnd({ id }: SimMachine): number {
-    const replicas = this.#context.world.cluster.inspect(id)?.replicas.all() ?? [];
+    const replicas = this.#context.world.cluster.inspect(id)?.services.replicas.all() ?? [];
     const partition = replicas.find(({ topic, key }) => `${topic}-${key.partition}` === this.#name);
     return Math.min(partition?.replica.logStartOffset ?? 0, this.#partition.sealed?.endOffset ?? 0);
   }

@@ -80,9 +80,9 @@ export class ClusterView {
     for (const { id } of cluster.machines) {
       const missing = this.#whyNodeUnhealthy(id);
       if (missing !== null) return `node ${id}: ${missing}`;
-      lastIndex = Math.max(lastIndex, cluster.inspect(id)!.loop.basicStatus().lastIndex);
+      lastIndex = Math.max(lastIndex, cluster.inspect(id)!.log.loop.basicStatus().lastIndex);
     }
-    const behind = cluster.ids.find((id) => cluster.inspect(id)!.loop.basicStatus().commit < lastIndex);
+    const behind = cluster.ids.find((id) => cluster.inspect(id)!.log.loop.basicStatus().commit < lastIndex);
     return behind === undefined ? null : `node ${behind} is behind in the metadata log`;
   }
 
@@ -90,7 +90,7 @@ export class ClusterView {
   openTransaction(): string | null {
     const { cluster, invariants } = this.#world;
     for (const id of cluster.liveNodes) {
-      for (const partition of cluster.inspect(id)?.replicas.all() ?? []) {
+      for (const partition of cluster.inspect(id)?.services.replicas.all() ?? []) {
         const { topic, key, leadingEpoch, highWatermark, replica } = partition;
         if (leadingEpoch === undefined) continue;
         const shadow = invariants.replicas.shadowOf(replica.log);
@@ -115,21 +115,25 @@ export class ClusterView {
   /** Whether any node is waiting for a metadata change. */
   get hasPendingProposals(): boolean {
     const { cluster } = this.#world;
-    return cluster.ids.some((id) => (cluster.inspect(id)?.metadata.pendingProposalCount ?? 0) > 0);
+    return cluster.ids.some((id) => (cluster.inspect(id)?.log.metadata.pendingProposalCount ?? 0) > 0);
   }
 
   /** The newest metadata image on any live node. */
   get image(): MetadataImage | null {
     let newest: MetadataImage | null = null;
     for (const id of this.#world.cluster.liveNodes) {
-      const image = this.#world.cluster.inspect(id)?.metadata.image;
+      const image = this.#world.cluster.inspect(id)?.log.metadata.image;
       if (image !== undefined && image.appliedIndex > (newest?.appliedIndex ?? -1)) newest = image;
     }
     return newest;
   }
 
   #whyNodeUnhealthy(id: number): string | null {
-    const { metadata, replicas, quorum, wal } = this.#world.cluster.inspect(id)!;
+    const assembly = this.#world.cluster.inspect(id)!;
+    const { metadata } = assembly.log;
+    const { replicas } = assembly.services;
+    const { quorum } = assembly.voting;
+    const { wal } = assembly.storage;
     const voters = quorum.configuration.voters;
     const { cluster } = this.#world;
     const { nodes, desiredRoles } = metadata.image;
@@ -163,7 +167,7 @@ export class ClusterView {
     const { cluster } = this.#world;
     let leader: { readonly id: number; readonly term: number } | null = null;
     for (const id of cluster.liveNodes) {
-      const status = cluster.inspect(id)?.loop.basicStatus();
+      const status = cluster.inspect(id)?.log.loop.basicStatus();
       if (status?.role === "leader" && status.term > (leader?.term ?? 0)) leader = { id, term: status.term };
     }
     return leader?.id ?? null;

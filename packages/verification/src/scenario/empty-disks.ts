@@ -46,7 +46,7 @@ export function startOnEmptyDisks(kind: EmptyDisks, context: EmptyDisksContext):
 
   const serves = ({ id }: SimMachine) => cluster.readyNodes.includes(id);
   const isApart = (machine: SimMachine) =>
-    serves(machine) && cluster.inspect(machine.id)!.metadata.image.clusterInstanceId !== clusterInstanceId;
+    serves(machine) && cluster.inspect(machine.id)!.log.metadata.image.clusterInstanceId !== clusterInstanceId;
   const hasSplit = queue.runUntil(() => emptied.some(isApart), EMPTY_MS);
   demand(!hasSplit, "a second cluster serves clients", () => `from node ${emptied.find(isApart)!.id}`);
 

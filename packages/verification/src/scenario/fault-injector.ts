@@ -312,7 +312,7 @@ export class FaultInjector {
   #rotRaftLog(machine: SimMachine, part: "entries" | "snapshot"): (() => void) | null {
     const { cluster, streams } = this.#world;
     const random = streams.stream("raft rot");
-    const snapshot = part === "snapshot" ? cluster.inspect(machine.id)?.raftLog.snapshot()?.data : undefined;
+    const snapshot = part === "snapshot" ? cluster.inspect(machine.id)?.storage.raftLog.snapshot()?.data : undefined;
     const inSnapshot = snapshot ? pickSnapshotCorruption(machine.disk, snapshot, random) : null;
     const rot = inSnapshot ?? pickRaftCorruption(machine.disk, random);
     if (rot === null) return null;

@@ -8,7 +8,7 @@ import type { SimWorld } from "./sim-world.ts";
  */
 export function abortUndecidedTransactions({ cluster }: SimWorld): void {
   for (const node of cluster.readyNodes) {
-    for (const partition of cluster.inspect(node)!.replicas.all()) {
+    for (const partition of cluster.inspect(node)!.services.replicas.all()) {
       for (const { producerId, cause } of partition.hangingTransactions(Number.NEGATIVE_INFINITY)) {
         if (cause !== "unknownOutcome") continue;
         SIMULATION: globalThis.chronikSometimes?.("an operator aborts a transaction whose outcome is unknown");

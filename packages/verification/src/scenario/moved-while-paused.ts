@@ -54,7 +54,7 @@ function* removeAndReassign(
   // Repeating the request grows the metadata log until a snapshot has replaced both reassignments, if the plan has
   // frequent snapshots. Otherwise the node receives both in one append.
   const index = view.image?.appliedIndex ?? 0;
-  const isInLog = (id: number) => (cluster.inspect(id)?.raftLog.firstIndex() ?? 0) <= index;
+  const isInLog = (id: number) => (cluster.inspect(id)?.storage.raftLog.firstIndex() ?? 0) <= index;
   for (let count = 0; count < ATTEMPTS_MAX && others.some(isInLog); count++) yield* reassign(client, replicas);
   cluster.machine(node).resume();
   client.lifecycle.end();

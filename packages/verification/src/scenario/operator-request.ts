@@ -1,4 +1,4 @@
-import { inspectNode } from "@chronik/broker/testing";
+import { assemblyOf } from "@chronik/broker/internal";
 import type { AnyApi, RequestInputOf } from "@chronik/kafka-protocol";
 import { LISTENER, type SimCluster } from "@chronik/simulator/internal";
 
@@ -11,7 +11,7 @@ export function postRequest<Api extends AnyApi>(
   const origin = { principal: "User:ANONYMOUS", clientHost: "operator", listener: LISTENER };
   const context = { ...origin, apiVersion, clientId: null, close: () => {} };
   cluster.simNode(node)!.post((broker) => {
-    inspectNode(broker)!
+    assemblyOf(broker)!
       .handlers.get(api.key)!
       .handle(body, context, () => {});
   });

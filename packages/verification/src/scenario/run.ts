@@ -447,7 +447,7 @@ export class Run {
     for (const id of cluster.ids) {
       const node = cluster.inspect(id);
       if (node === null) return `node ${id} is down`;
-      for (const { key, topic, highWatermark, replica } of node.replicas.all()) {
+      for (const { key, topic, highWatermark, replica } of node.services.replicas.all()) {
         const name = `${topic}-${key.partition}`;
         const endOffset = ends.getOrInsert(name, replica.logEndOffset);
         if (replica.logEndOffset !== endOffset) return `${name} ends at ${endOffset} and at ${replica.logEndOffset}`;

@@ -118,7 +118,7 @@ export function hasClockFaults({ faults }: Plan): boolean {
 
 /** Describes the run's schedule topic if it has not delivered all that is due, or returns null. */
 export function whyScheduleIsLate({ cluster }: SimWorld, clocksMayDisagree: boolean): string | null {
-  const summaries = cluster.ids.flatMap((id) => cluster.inspect(id)?.scheduler.summaries() ?? []);
+  const summaries = cluster.ids.flatMap((id) => cluster.inspect(id)?.schedule.scheduler.summaries() ?? []);
   // A leader holds its jobs while the clocks disagree. The final cancellations then show that none is lost.
   const isHeld = clocksMayDisagree && summaries[0]?.problem?.includes("agrees on the time") === true;
   const isPunctual = summaries.length === 1 && summaries[0]!.isLoaded && (summaries[0]!.lateMs === 0 || isHeld);

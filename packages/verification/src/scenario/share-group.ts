@@ -256,7 +256,7 @@ export class ShareGroup {
    * not lead. No other node can have led in between, so its locks must still hold.
    */
   #firstLeaderEpoch(node: number, { topicId, partition }: SharePartition): number | null {
-    const replica = this.#options.world.cluster.inspect(node)?.replicas.partition(topicId, partition);
+    const replica = this.#options.world.cluster.inspect(node)?.services.replicas.partition(topicId, partition);
     const last = replica?.leadingEpoch;
     if (replica === undefined || last === undefined) return null;
     const seen = this.#ledEpochs.get(replica);

@@ -1,10 +1,12 @@
 import { type BrokerError, type BrokerOptions, kafkaBatchFraming, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
+import type { NodeAssembly } from "@chronik/broker/internal";
 import type { MetadataImage } from "@chronik/broker/testing";
 import { defaultOptions, EventQueue, RandomStreams, SimCluster, SimNetwork, Trace } from "@chronik/simulator/internal";
 import { simVerifyingReader } from "@chronik/wal/internal";
 import type { SeededRandom } from "@chronik/wal/testing";
 import { Invariants, SHARE_STATE_TOPIC, Violation } from "../invariants/index.ts";
 import { requireIntactBatches } from "../invariants/intact-batches.ts";
+import type { ObservedNode } from "../invariants/observed.ts";
 import { SimBackup } from "./backup/sim-backup.ts";
 import { autoRebalanceConfigs } from "./balancing.ts";
 import { restartOptions } from "./differing-files.ts";
@@ -80,6 +82,8 @@ export class SimWorld {
   readonly #removed = new Set<number>();
   /** The last inspected image of each node. */
   readonly #images = new Map<number, MetadataImage>();
+  /** The invariants recognize a restart by a new view, so each process has exactly one. */
+  readonly #observed = new WeakMap<NodeAssembly, ObservedNode>();
   #observesNodes = true;
 
   constructor({ seed, knobs, clients, faults }: Plan, options: { trace: boolean; report?: boolean }) {
@@ -182,15 +186,16 @@ export class SimWorld {
 
   #observe(node: number): void {
     if (!this.#observesNodes) return;
-    const observed = this.cluster.inspect(node);
-    if (observed === null) return;
+    const assembly = this.cluster.inspect(node);
+    if (assembly === null) return;
+    const observed = this.#observed.getOrInsertComputed(assembly, observedPartsOf);
     try {
       this.invariants.afterStep(node, observed);
     } catch (error) {
       // The invariants call into the node's code, which may throw.
       throwAsViolation(node, error);
     }
-    this.#noteRemoved(node, observed.metadata.image);
+    this.#noteRemoved(node, assembly.log.metadata.image);
   }
 
   #noteRemoved(node: number, image: MetadataImage): void {
@@ -312,5 +317,15 @@ export function clusterKnobs(knobs: Knobs, share: ShareLimits | undefined) {
       },
       replication: { messageBytesMax: Math.floor(journalFileBytes / 4) },
     },
+  };
+}
+
+function observedPartsOf({ log, storage, services }: NodeAssembly): ObservedNode {
+  return {
+    loop: log.loop,
+    metadata: log.metadata,
+    raftLog: storage.raftLog,
+    wal: storage.wal,
+    replicas: services.replicas,
   };
 }

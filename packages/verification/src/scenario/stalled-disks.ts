@@ -22,7 +22,7 @@ export function stalledNode(context: AccidentContext, stall: Stall): Task | null
   const { view, world } = context;
   if (stall.victim === "all") return allStall(context, stall);
   const node = view.find(stall.victim === "controller" ? "raftLeader" : `${stall.victim}Of${stall.partition}`);
-  if (node === null || world.cluster.inspect(node)!.quorum.configuration.voters.length < 3) return null;
+  if (node === null || world.cluster.inspect(node)!.voting.quorum.configuration.voters.length < 3) return null;
   return oneStalls(context, world.cluster.machine(node), stall);
 }
 
@@ -47,12 +47,12 @@ function* oneStalls(context: AccidentContext, machine: SimMachine, stall: Stall)
   writer.stop();
   const victim = () => world.cluster.inspect(id);
   // A controller without a replica of the partition has had nothing to write.
-  if (victim()?.raftLog.pendingWrite || victim()?.wal.pendingWrites().length) {
+  if (victim()?.storage.raftLog.pendingWrite || victim()?.storage.wal.pendingWrites().length) {
     const hasResigned = () =>
       world.cluster.node(id)?.diskStall?.isFailedOver === true &&
       view.find("raftLeader") !== id &&
       victim()!
-        .replicas.all()
+        .services.replicas.all()
         .every(({ leadingEpoch, isr }) => leadingEpoch === undefined || isr.length === 1);
     const isReplaced = yield* until(hasResigned, boundMs);
     demand(isReplaced, "a node with a stalled disk keeps leading", () => `node ${id}, after ${boundMs} ms`);

@@ -2,8 +2,8 @@ import { createTopics, deleteTopics, errorCodes, metadata, produce } from "@chro
 import { describe, expect, it } from "vitest";
 import { call } from "../../coordinator/testing/handler-call.ts";
 import { createTopic, registerNode, TestCluster } from "../../metadata/testing/cluster.ts";
+import { assemblyOf } from "../../node/broker-node.ts";
 import type { Services } from "../../requests/dispatch/services.ts";
-import { inspectNode } from "../../testing/index.ts";
 import { produceBody, SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 import { ManualTurns } from "../../testing/turns.ts";
@@ -79,7 +79,7 @@ describe("the internal coordinator topics", () => {
   it("cannot be written by clients, who can still read and delete a client-created one", () => {
     const topicId = "7".repeat(32);
     const old = createTopic({ name: names[1]!, topicId });
-    inspectNode(sim.node)!.metadata.propose(old, { timeoutMs: 1000 }, () => {});
+    assemblyOf(sim.node)!.log.metadata.propose(old, { timeoutMs: 1000 }, () => {});
     client.ask(metadata, { topics: [{ name: names[0]! }], allowAutoTopicCreation: true });
     sim.eventually(() => client.offset(names[1]!, -1) === 0);
     for (const name of names.slice(0, 2)) {

@@ -14,10 +14,10 @@ import { expect, it, vi } from "vitest";
 import { NO_NODE } from "../../metadata/index.ts";
 import { SessionClient } from "../../partitions/fetch/testing/session-client.ts";
 import { ShareRig } from "../../share/handlers/testing/share-rig.ts";
-import { inspectNode } from "../../testing/index.ts";
 import { readMetrics } from "../../testing/read-metrics.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
+import { assemblyOf } from "../broker-node.ts";
 
 function started(): { sim: SimNode; client: SimClient } {
   const sim = new SimNode({ seed: 1 });
@@ -151,7 +151,7 @@ it("omits the gauges of groups and queues while another node may have taken them
   const commit = { groupId: "g", topics: [{ name: "jobs", partitions: [{ partitionIndex: 0, committedOffset: 0 }] }] };
   rig.client.ask(offsetCommit, commit, { version: 8 });
   expect(exported()).toEqual([...gauges, ...local]);
-  const { loop } = inspectNode(rig.sim.node)!;
+  const { loop } = assemblyOf(rig.sim.node)!.log;
   const isolated = { ...loop.basicStatus(), leader: NO_NODE };
   vi.spyOn(loop, "basicStatus").mockReturnValue(isolated);
   expect(exported()).toEqual(local);

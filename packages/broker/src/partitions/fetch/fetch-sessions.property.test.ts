@@ -2,7 +2,7 @@ import { createTopics, deleteRecords, deleteTopics, encodeBatch, produce } from 
 import { runs } from "@chronik/testkit/test-size";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { inspectNode } from "../../testing/index.ts";
+import { assemblyOf } from "../../node/broker-node.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 import { SessionClient } from "./testing/session-client.ts";
@@ -71,7 +71,7 @@ class System {
   }
 
   #topic(name: string) {
-    return [...inspectNode(this.#sim.node)!.metadata.image.topics.values()].find((topic) => topic.name === name);
+    return [...assemblyOf(this.#sim.node)!.log.metadata.image.topics.values()].find((topic) => topic.name === name);
   }
 }
 

@@ -1,7 +1,7 @@
 import { errorCodes, type FetchRequestInput, type FetchResponse, fetch, produce } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { assemblyOf } from "../../node/broker-node.ts";
 import type { Authorizer, ConnectionLifetime, RequestContext } from "../../ports.ts";
-import { inspectNode } from "../../testing/index.ts";
 import { produceBody, SimClient } from "../../testing/sim-client.ts";
 import { SimConnection } from "../../testing/sim-connection.ts";
 import { SimNode } from "../../testing/sim-node.ts";
@@ -42,7 +42,7 @@ describe("a fetch with a session", () => {
 
   it("returns and examines only the partitions that have changed", () => {
     expect(topicsOf(client.poll())).toEqual(TOPICS);
-    const spy = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
+    const spy = vi.spyOn(assemblyOf(sim.node)!.services.replicas, "partition");
     expect(topicsOf(client.poll({ maxWaitMs: 100 }))).toEqual([]);
     expect(spy).not.toHaveBeenCalled();
     admin.produceAcked("b", ["1"]);
@@ -115,7 +115,7 @@ describe("a fetch with a session", () => {
 
   it("returns more after a switch to read_uncommitted", () => {
     client.poll({ isolationLevel: 1 });
-    const spy = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
+    const spy = vi.spyOn(assemblyOf(sim.node)!.services.replicas, "partition");
     client.poll({ isolationLevel: 0 });
     expect(spy).toHaveBeenCalledTimes(TOPICS.length);
   });
@@ -149,7 +149,7 @@ describe("a fetch with a session", () => {
     client.poll();
     client.begin({ maxWaitMs: 1000 });
     client.reconnect();
-    const spy = vi.spyOn(inspectNode(sim.node)!.replicas, "partition");
+    const spy = vi.spyOn(assemblyOf(sim.node)!.services.replicas, "partition");
     new SimConnection(sim).ask(produce, produceBody("a", ["1"]), 9);
     sim.advance(2000);
     // The call made by the produce request.

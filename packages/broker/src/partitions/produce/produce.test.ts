@@ -16,8 +16,8 @@ import {
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { STANDARD_TOPIC_CONFIG } from "../../config/effective-topic-config.ts";
 import type { TopicConfig } from "../../config/topic-configs.ts";
+import { assemblyOf } from "../../node/broker-node.ts";
 import type { BatchRecompressor } from "../../ports.ts";
-import { inspectNode } from "../../testing/index.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimConnection } from "../../testing/sim-connection.ts";
 import { SimNode } from "../../testing/sim-node.ts";
@@ -172,7 +172,7 @@ describe("an idempotent producer whose first batch is rejected before the append
 /** Appends a batch without validation. */
 function appendUnread(bytes: Uint8Array, maxTimestamp: number): void {
   const { topicId } = client.ask(metadata, { topics: [{ name: "t" }] })!.topics[0]!;
-  const partition = inspectNode(sim.node)!.replicas.partition(topicId, 0);
+  const partition = assemblyOf(sim.node)!.services.replicas.partition(topicId, 0);
   const read = readBatchHeader(bytes);
   if (!read.ok) throw new Error(read.problem);
   const batch = { ...read.header, bytes, recordCount: read.header.recordsCount, maxTimestamp };

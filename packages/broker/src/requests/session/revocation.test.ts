@@ -15,8 +15,8 @@ import { LEVELS } from "../../metadata/feature-level.ts";
 import type { MetadataImage } from "../../metadata/image.ts";
 import { deletionCount, type ScramMechanism, scramChanges, scramUsers } from "../../metadata/scram-credentials.ts";
 import { decodeSnapshot, encodeSnapshot } from "../../metadata/snapshot-codec.ts";
+import { assemblyOf } from "../../node/broker-node.ts";
 import type { SaslProvider } from "../../ports.ts";
-import { inspectNode } from "../../testing/index.ts";
 import { SimConnection } from "../../testing/sim-connection.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 
@@ -50,7 +50,7 @@ function setPassword(user: string, mechanism: ScramMechanism = SHA_256, password
 const deleteAlice = scramChanges(SHA_256, "alice", null);
 
 let sim: SimNode;
-const metadata = () => inspectNode(sim.node)!.metadata;
+const metadata = () => assemblyOf(sim.node)!.log.metadata;
 
 function commit(changes: readonly AccessChange[]): void {
   let error: number | undefined;

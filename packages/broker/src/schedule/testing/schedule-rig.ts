@@ -9,7 +9,7 @@ import {
   type RecordHeader,
   readBatches,
 } from "@chronik/kafka-protocol";
-import { inspectNode } from "../../testing/index.ts";
+import { assemblyOf } from "../../node/broker-node.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode, type SimNodeOptions } from "../../testing/sim-node.ts";
 
@@ -76,7 +76,7 @@ export function start({ schedule = {}, target = {}, partitions = 1, node = {} as
         list.map((each) => ({ ...each, "report-ignored": true })),
         batch,
       ).recordErrors.map(({ batchIndex }) => batchIndex),
-    summary: () => inspectNode(sim.node)!.scheduler.summaries()[0]!,
+    summary: () => assemblyOf(sim.node)!.schedule.scheduler.summaries()[0]!,
     nowMs: () => 1_700_000_000_000 + sim.scheduler.nowMs(),
   };
 }

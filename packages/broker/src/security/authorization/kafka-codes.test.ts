@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { AccessChange } from "../../metadata/access.ts";
 import { topicNamed } from "../../metadata/image.ts";
 import { createTopic } from "../../metadata/testing/cluster.ts";
-import { inspectNode } from "../../testing/index.ts";
+import { assemblyOf } from "../../node/broker-node.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 import { type Acl, writeAcl } from "./acls.ts";
@@ -20,7 +20,7 @@ const acls = { superUsers: new Set<string>(), allowsEveryoneWithoutAcl: false };
 const sim = new SimNode({ seed: 12, options: { acls } });
 sim.start();
 const client = new SimClient(sim);
-const { metadata } = inspectNode(sim.node)!;
+const { metadata } = assemblyOf(sim.node)!.log;
 
 const TOPICS = { open: OPEN_ID, secret: SECRET_ID };
 

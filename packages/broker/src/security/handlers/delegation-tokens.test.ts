@@ -14,9 +14,9 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { credentialsOf } from "../../metadata/credentials.ts";
 import { issueToken } from "../../metadata/delegation-tokens.ts";
 import { tokenPasswords } from "../../metadata/token-passwords.ts";
+import { assemblyOf } from "../../node/broker-node.ts";
 import { nodeHashing } from "../../nodejs/node-hashing.ts";
 import type { Authorizer, RequestContext } from "../../ports.ts";
-import { inspectNode } from "../../testing/index.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 
 const DAY_MS = 86_400_000;
@@ -66,7 +66,7 @@ function send<Api extends AnyApi>(api: Api, client: Client, request: RequestInpu
   };
   let decoded: ResponseOf<Api> | undefined;
   const decodedRequest = api.request.decode(api.request.encode(request as never, version), version) as RequestOf<Api>;
-  inspectNode(sim.node)!
+  assemblyOf(sim.node)!
     .handlers.get(api.key)!
     .handle(decodedRequest as never, context, (response) => {
       decoded = api.response.decode(api.response.encode(response as never, version), version) as ResponseOf<Api>;
@@ -89,7 +89,7 @@ function seen(client: Client, owners: string[] | null = null): string[] {
 
 /** Returns the credentials of a token. */
 function secretOf(tokenId: string) {
-  const { image } = inspectNode(sim.node)!.metadata;
+  const { image } = assemblyOf(sim.node)!.log.metadata;
   const passwords = tokenPasswords({ delegationTokens }, { hashing: nodeHashing });
   return credentialsOf(image, 1_700_000_000_000 + sim.scheduler.nowMs(), passwords).delegationToken(tokenId);
 }
@@ -110,7 +110,7 @@ it("issues a token for its owner without storing its password", () => {
     hmac: password,
     expiresAtMs: token.expiryTimestampMs,
   });
-  const stored = [...inspectNode(sim.node)!.metadata.image.access.delegationTokens].join();
+  const stored = [...assemblyOf(sim.node)!.log.metadata.image.access.delegationTokens].join();
   expect(stored).not.toContain(password.slice(0, 20));
   expect(send(describeDelegationToken, bob, { owners: null }).tokens).toEqual([
     {
@@ -154,7 +154,7 @@ it("can be expired immediately by its owner", () => {
   expect(expire(alice)).toBe(0);
   expect(secretOf(tokenId)).toBeUndefined();
   expect(expire(alice)).toBe(errorCodes.DELEGATION_TOKEN_NOT_FOUND);
-  expect([...inspectNode(sim.node)!.metadata.image.access.delegationTokens]).toEqual([]);
+  expect([...assemblyOf(sim.node)!.log.metadata.image.access.delegationTokens]).toEqual([]);
 });
 
 it("can be created and described by other users only with permission", () => {
@@ -256,7 +256,7 @@ describe("a token that one user requests for another", () => {
     expect(secretOf(tokenId)).toBeDefined();
     if (change === "deleted") alter({ deletions: [{ name, mechanism: 1 }] });
     else alter({ upsertions: [{ name, mechanism: 1, ...password, saltedPassword: Uint8Array.of(3) }] });
-    expect(inspectNode(sim.node)!.metadata.image.access.delegationTokens.has(tokenId)).toBe(false);
+    expect(assemblyOf(sim.node)!.log.metadata.image.access.delegationTokens.has(tokenId)).toBe(false);
     alter({ upsertions: [{ name, mechanism: 1, ...password }] });
     expect(secretOf(tokenId)).toBeUndefined();
     expect(secretOf(unrelated.tokenId)).toBeDefined();
@@ -274,7 +274,7 @@ describe("a listing of many tokens", () => {
     const times = { maxMs: Number.MAX_SAFE_INTEGER, expiresAtMs: Number.MAX_SAFE_INTEGER };
     const changes = Array.from({ length: COUNT }, (_, at) => issueToken(`t${at}`, { ...token, ...times })).flat();
     let isApplied = false;
-    inspectNode(sim.node)!.metadata.propose({ kind: "alterAccess", changes }, { timeoutMs: 1000 }, () => {
+    assemblyOf(sim.node)!.log.metadata.propose({ kind: "alterAccess", changes }, { timeoutMs: 1000 }, () => {
       isApplied = true;
     });
     sim.until(() => isApplied);
@@ -282,7 +282,7 @@ describe("a listing of many tokens", () => {
 
   function list(name: string, client: Client = {}): void {
     const context = { apiVersion: 3, principal: `User:${name}`, ...client } as RequestContext;
-    inspectNode(sim.node)!
+    assemblyOf(sim.node)!
       .handlers.get(describeDelegationToken.key)!
       .handle({ owners: null } as never, context, () => responded.push(name));
   }

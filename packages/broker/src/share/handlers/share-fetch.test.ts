@@ -1,8 +1,8 @@
 import * as kafka from "@chronik/kafka-protocol";
 import { WalError } from "@chronik/wal";
 import { describe, expect, it, vi } from "vitest";
+import { assemblyOf } from "../../node/broker-node.ts";
 import type { Authorizer } from "../../ports.ts";
-import { inspectNode } from "../../testing/index.ts";
 import { type Ack, acquiredIn } from "./testing/share-member.ts";
 import { ShareRig } from "./testing/share-rig.ts";
 
@@ -145,7 +145,7 @@ describe("delivery", () => {
   it("reads old records from the disk, once for each member", { tags: "long" }, () => {
     const { rig } = setUp([2, 2, 2]);
     rig.restart();
-    const { log } = inspectNode(rig.sim.node)!.replicas.partition(rig.topicId, 0)!.replica;
+    const { log } = assemblyOf(rig.sim.node)!.services.replicas.partition(rig.topicId, 0)!.replica;
     vi.spyOn(log, "isRecent").mockReturnValue(false);
     const readAhead = vi.spyOn(log, "readAhead");
     const members = ["a", "b", "c"].map((id) => rig.member(id));
@@ -158,7 +158,7 @@ describe("delivery", () => {
   it("keeps records that cannot be read, retries slowly, and serves the other partitions", () => {
     const { rig } = setUp([2]);
     rig.produce([2], 1);
-    const { log } = inspectNode(rig.sim.node)!.replicas.partition(rig.topicId, 0)!.replica;
+    const { log } = assemblyOf(rig.sim.node)!.services.replicas.partition(rig.topicId, 0)!.replica;
     const read = vi.spyOn(log, "read").mockImplementation(() => {
       throw new WalError("corruptBatch", "the batch is corrupt");
     });

@@ -15,7 +15,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { CONFIG_RESOURCE } from "../../config/resource-types.ts";
 import { TRANSACTIONS_TOPIC } from "../../metadata/internal-topics.ts";
 import { createTopic } from "../../metadata/testing/cluster.ts";
-import { inspectNode } from "../../testing/index.ts";
+import { assemblyOf } from "../../node/broker-node.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 
@@ -191,7 +191,7 @@ it("a client-created topic with that name keeps its records until it is deleted"
   const older = new SimNode({ seed: 4 });
   older.start();
   const old = createTopic({ name: TRANSACTIONS_TOPIC });
-  inspectNode(older.node)!.metadata.propose(old, { timeoutMs: 1000 }, () => {});
+  assemblyOf(older.node)!.log.metadata.propose(old, { timeoutMs: 1000 }, () => {});
   const user = new SimClient(older);
   const find = () => user.ask(findCoordinator, { keyType: 1, coordinatorKeys: ["x"] })!.coordinators[0]!;
   older.eventually(() => user.offset(TRANSACTIONS_TOPIC, -1) === 0);

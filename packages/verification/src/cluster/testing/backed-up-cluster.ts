@@ -51,7 +51,7 @@ export class BackedUpCluster {
   }
 
   get image() {
-    return this.world.cluster.inspect(this.node)!.metadata.image;
+    return this.world.cluster.inspect(this.node)!.log.metadata.image;
   }
 
   /** Creates a topic with one partition, and returns its id. */
@@ -77,7 +77,7 @@ export class BackedUpCluster {
   /** Returns the messages of the findings of some kinds, from all nodes. */
   findings(kinds: RegExp): string[] {
     const { cluster } = this.world;
-    const all = cluster.readyNodes.flatMap((node) => cluster.inspect(node)!.health!.report().findings);
+    const all = cluster.readyNodes.flatMap((node) => cluster.inspect(node)!.health.checks!.report().findings);
     return all.filter(({ kind }) => kinds.test(kind)).map(({ message }) => message);
   }
 

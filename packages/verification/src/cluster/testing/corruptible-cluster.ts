@@ -30,7 +30,7 @@ export function corruptibleCluster(
   for (const value of VALUES) client.produceAcked(TOPIC, [value]);
   world.queue.runFor(300);
   const machine = (node: number) => world.cluster.machine(node);
-  const scrubberOf = (node: number) => world.cluster.inspect(node)!.scrubber!;
+  const scrubberOf = (node: number) => world.cluster.inspect(node)!.maintenance.scrubber!;
   const segments = (node: number) =>
     [...machine(node).disk.files()]
       .filter(([path]) => path.startsWith(`/data/${TOPIC}-0/`) && path.endsWith(".log"))
@@ -42,7 +42,7 @@ export function corruptibleCluster(
   /** The smallest ISR that any node has seen since the setup. */
   let isrSizeMin = brokerIds.length;
   for (const node of world.cluster.ids) {
-    world.cluster.inspect(node)!.metadata.onChange((_, { topics }) => {
+    world.cluster.inspect(node)!.log.metadata.onChange((_, { topics }) => {
       for (const { partitions } of topics.values()) isrSizeMin = Math.min(isrSizeMin, partitions[0]!.isr.length);
     });
   }

@@ -61,7 +61,8 @@ export class SchemaLogCalls {
   get leader(): number | undefined {
     const { cluster } = this.#world;
     const epochOf = (node: number) =>
-      [...(cluster.inspect(node)?.replicas.all() ?? [])].find(({ topic }) => topic === SCHEMAS)?.leadingEpoch ?? -1;
+      [...(cluster.inspect(node)?.services.replicas.all() ?? [])].find(({ topic }) => topic === SCHEMAS)
+        ?.leadingEpoch ?? -1;
     return cluster.liveNodes.filter((node) => epochOf(node) >= 0).sort((a, b) => epochOf(b) - epochOf(a))[0];
   }
 }

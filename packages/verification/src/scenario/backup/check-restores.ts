@@ -282,7 +282,7 @@ function administer<Response extends BackupOutcomeInput>(
     if (node === undefined || queue.nowMs < state.sentMs + 15_000) return state.text;
     state = { ...state, sentMs: queue.nowMs };
     cluster.simNode(node)!.post(() =>
-      send(cluster.inspect(node)!.backup!.operations, (response) => {
+      send(cluster.inspect(node)!.backup.service!.operations, (response) => {
         state = { sentMs: Number.NEGATIVE_INFINITY, text: JSON.stringify(response) };
         if (!response.failure && isFinal(response)) final = response;
       }),

@@ -228,7 +228,7 @@ export class DeletingClient {
       if (cluster.readyNodes.length === 0) return finish(null);
       const node = cluster.readyNodes[0]!;
       queue.after(OPERATION_TIMEOUT_MS, () => finish(null));
-      cluster.simNode(node)!.post(() => send(cluster.inspect(node)!.backup!.operations, finish));
+      cluster.simNode(node)!.post(() => send(cluster.inspect(node)!.backup.service!.operations, finish));
     });
   }
 

@@ -156,7 +156,7 @@ export class RestoredCluster {
     machine.rollBackTo({ disk });
     machine.start();
     this.#until("a restored node does not start", () => this.#cluster.readyNodes.length === 1);
-    const replicas = () => this.#cluster.inspect(1)!.replicas.all();
+    const replicas = () => this.#cluster.inspect(1)!.services.replicas.all();
     const open = () => replicas().find(({ lastStableOffset, replica }) => lastStableOffset !== replica.logEndOffset);
     demand(
       this.#queue.runUntil(() => open() === undefined, LIMIT_MS),
@@ -172,7 +172,7 @@ export class RestoredCluster {
     machine.kill();
     machine.start();
     this.#store.heal();
-    const kinds = () => Array.from(this.#cluster.inspect(1)!.backup!.findings(), ({ kind }) => kind);
+    const kinds = () => Array.from(this.#cluster.inspect(1)!.backup.service!.findings(), ({ kind }) => kind);
     const borrows = () => kinds().some((kind) => kind === "borrowedRecords" || kind === "neededBackup");
     const isHeld = () => [...this.#store.objects.keys()].some((key) => key.startsWith(`${this.#directory}holds/`));
     for (let waitedMs = 0; this.#cluster.readyNodes.length === 0 || borrows(); waitedMs += 500) {
@@ -197,7 +197,7 @@ export class RestoredCluster {
   damageSegment(): { readonly key: string; readonly text: string } | null {
     const random = this.#streams.stream("damage");
     const { objects } = this.#store;
-    const { topicIdByName } = this.#cluster.inspect(1)!.metadata.image;
+    const { topicIdByName } = this.#cluster.inspect(1)!.log.metadata.image;
     const keys = [...objects.keys()].filter((key) => key.includes(`/segments/${topicIdByName.get(TOPIC)}/`));
     if (keys.length === 0) return null;
     const key = random.pick(keys);
@@ -216,7 +216,9 @@ export class RestoredCluster {
 
   /** Sends a request of `chronik backup repair` until it is done. */
   repair(partition: number, gaps: RepairRequest["gaps"]): RepairResponse {
-    const { metadata, backup } = this.#cluster.inspect(1)!;
+    const assembly = this.#cluster.inspect(1)!;
+    const { metadata } = assembly.log;
+    const backup = assembly.backup.service;
     const topicId = metadata.image.topicIdByName.get(TOPIC)!;
     const request = { id: `repair ${++this.#clients}`, topicId, partition, dryRun: false, gaps, lostBackups: [] };
     let last: RepairResponse | undefined;
@@ -238,7 +240,7 @@ export class RestoredCluster {
    * the end of the restored records, and `nextOffset` that of the gap after them.
    */
   read(topic: string): readonly (FinalLog & { readonly nextOffset: number })[] {
-    const { image } = this.#cluster.inspect(1)!.metadata;
+    const { image } = this.#cluster.inspect(1)!.log.metadata;
     const images = image.topics.get(image.topicIdByName.get(topic) ?? "")?.partitions;
     if (images === undefined) return [];
     const reader = { topic, partitions: images.length, readCommitted: true };
@@ -251,7 +253,7 @@ export class RestoredCluster {
   }
 
   topicsWithLosses(): string[] {
-    const topics = [...this.#cluster.inspect(1)!.metadata.image.topics.values()];
+    const topics = [...this.#cluster.inspect(1)!.log.metadata.image.topics.values()];
     return topics.filter(({ partitions }) => partitions.some(({ losses }) => losses)).map(({ name }) => name);
   }
 
@@ -260,8 +262,10 @@ export class RestoredCluster {
     const fetched = this.#call<ReadonlyMap<number, number>>(
       (client, onDone) => new OffsetsReader({ ...client, group, topic, partitions, onDone }),
     );
-    const { metadata, groups } = this.#cluster.inspect(1)!;
-    const stored = new Map(groups!.storedGroups()).get(group)?.offsets.get(topic);
+    const assembly = this.#cluster.inspect(1)!;
+    const { metadata } = assembly.log;
+    const groups = assembly.groups.coordinator;
+    const stored = new Map(groups.storedGroups()).get(group)?.offsets.get(topic);
     const images = metadata.image.topics.get(metadata.image.topicIdByName.get(topic) ?? "")?.partitions;
     return new Map(
       Array.from(fetched, ([partition, offset]) => {

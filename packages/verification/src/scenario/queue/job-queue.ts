@@ -200,7 +200,7 @@ export class JobQueue {
     const sizeBytes = Number(this.#retention()["retention.bytes"]);
     const bytesMax = sizeBytes < 0 ? 0 : sizeBytes + plan.knobs.segmentBytes;
     for (const id of world.cluster.ids) {
-      for (const { topic, key, leadingEpoch, replica } of world.cluster.inspect(id)?.replicas.all() ?? []) {
+      for (const { topic, key, leadingEpoch, replica } of world.cluster.inspect(id)?.services.replicas.all() ?? []) {
         if (topic !== TOPIC || leadingEpoch === undefined) continue;
         const batches = world.invariants.replicas.shadowOf(replica.log)?.batches ?? [];
         const kept = batches.filter(({ lastOffset }) => lastOffset >= replica.logStartOffset);

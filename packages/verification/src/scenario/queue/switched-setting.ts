@@ -45,7 +45,7 @@ export class SwitchedSetting {
 
   #states(): boolean[] {
     const { world, isOn } = this.#options;
-    return world.cluster.ids.flatMap((id) => world.cluster.inspect(id)?.metadata.image ?? []).map(isOn);
+    return world.cluster.ids.flatMap((id) => world.cluster.inspect(id)?.log.metadata.image ?? []).map(isOn);
   }
 
   *#enforce(): Task {

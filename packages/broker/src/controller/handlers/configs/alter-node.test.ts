@@ -3,9 +3,9 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { CONFIG_SOURCE } from "../../../config/describe-configs.ts";
 import type { CommandResult, MetadataCommand } from "../../../metadata/command.ts";
 import { EMPTY_IMAGE } from "../../../metadata/image.ts";
+import { assemblyOf } from "../../../node/broker-node.ts";
 import type { ListenerSettings } from "../../../ports.ts";
 import type { Services } from "../../../requests/dispatch/services.ts";
-import { inspectNode } from "../../../testing/index.ts";
 import { SimClient } from "../../../testing/sim-client.ts";
 import { SimNode } from "../../../testing/sim-node.ts";
 import { alterNode } from "./alter-node.ts";
@@ -75,7 +75,7 @@ it("appends to lists, and replaces all configurations on request", () => {
 });
 
 it("does not let a replacement remove a hold on the feature level that the node has not applied yet", () => {
-  const { metadata } = inspectNode(sim.node)!;
+  const { metadata } = assemblyOf(sim.node)!.log;
   const services = { options: { nodeId: 1 }, image: () => metadata.image } as unknown as Services;
   const resource = { resourceType: BROKER, resourceName: ALL, replace: true, changes: [] };
   alter(ALL, [["num.io.threads", SET, "4"]]);
@@ -88,7 +88,7 @@ it("does not let a replacement remove a hold on the feature level that the node 
 });
 
 it("waits for the latest metadata before it replaces the defaults", () => {
-  const { metadata } = inspectNode(sim.node)!;
+  const { metadata } = assemblyOf(sim.node)!.log;
   let sync = (_isCurrent: boolean) => {};
   const proposed: MetadataCommand[] = [];
   const services = {

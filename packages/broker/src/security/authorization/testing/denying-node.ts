@@ -1,7 +1,7 @@
 import { findCoordinator } from "@chronik/kafka-protocol";
 import { createTopic } from "../../../metadata/testing/cluster.ts";
+import { assemblyOf } from "../../../node/broker-node.ts";
 import type { Authorizer, RequestOrigin } from "../../../ports.ts";
-import { inspectNode } from "../../../testing/index.ts";
 import { SimClient } from "../../../testing/sim-client.ts";
 import { SimNode } from "../../../testing/sim-node.ts";
 import { OPEN_ID, SECRET_ID } from "./case.ts";
@@ -29,7 +29,9 @@ export class DenyingNode {
 
   constructor() {
     this.sim.start();
-    const { metadata, handlers } = inspectNode(this.sim.node)!;
+    const assembly = assemblyOf(this.sim.node)!;
+    const { handlers } = assembly;
+    const { metadata } = assembly.log;
     this.metadata = metadata;
     this.handlers = handlers;
     metadata.propose(createTopic({ name: "open", topicId: OPEN_ID }), { timeoutMs: 1000 }, () => {});
