@@ -116,7 +116,7 @@ export class StorageDirectory {
     commands.push({ kind: "createTopic", name: "orders", topicId: TOPIC_ID, ...counts, assignments, configs: [] });
     for (const nodeId of fenced) commands.push({ kind: "fenceNode", nodeId, nodeEpoch: nodeId });
     return new Promise((resolve, reject) => {
-      const at = { disk: nodeDisk, dataFolder: this.path, defer, timers: { set } };
+      const at = { disk: nodeDisk, dataDir: this.path, defer, timers: { set } };
       storeMetadata(at, { commands, commit: commands.length }, (error) => (error ? reject(error) : resolve()));
     });
   }

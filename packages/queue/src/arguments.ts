@@ -20,20 +20,13 @@ export function checkNoMoreArguments(call: string, extra: readonly unknown[]): v
   if (extra.some((value) => value !== undefined)) throw new TypeError(`too many arguments; the call is ${call}`);
 }
 
-/** Warns of extra arguments. It does not throw, because earlier releases allowed these methods as event listeners. */
-export function warnOfArguments(call: string, extra: readonly unknown[]): void {
-  if (extra.every((value) => value === undefined)) return;
-  process.emitWarning(`arguments are ignored; the call is ${call}`, { type: "QueueWarning" });
-}
-
 /**
- * Returns whether `close` must force. As a listener, it receives a signal's name, an exit code, an event or an error,
- * none of which does.
+ * Returns whether `close` must force. As a listener, it receives a signal's name, an event or an error, none of which
+ * does. A value that the caller may have meant as `true` is rejected.
  */
 export function checkForce(force: unknown): boolean {
   if (!isRecord(force)) {
-    if (force === 1 || force === "true")
-      process.emitWarning("close(force) is graceful, because its argument is not true", { type: "QueueWarning" });
+    if (force === 1 || force === "true") throw invalid("the argument of close(force)", "true or false", force);
     return force === true;
   }
   const { force: value = false } = force as { force?: unknown };

@@ -133,7 +133,7 @@ function parseBrokers(brokers: ConnectionOptions["brokers"]): Address[] {
   });
 }
 
-/** Not an error, because released programs pass whole objects that they also use for other clients. */
+/** Not an error, because programs pass whole objects that they also use for other clients. */
 function warnOfUnused(what: string, options: object, known: readonly string[]): void {
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || known.includes(name)) continue;

@@ -8,8 +8,7 @@ const GENERATED_ID = /^(?:0|[1-9]\d*):(?:0|[1-9]\d*)$/;
  * Detects a `jobId` that the queue can also generate. If one job had the `jobId` `0:17` and another were at offset 17
  * of partition 0, `remove("0:17")` could remove the wrong one, and the two would share an outcome.
  *
- * Released programs use such ids, and work if all of their jobs have a `jobId`. They get one warning. A job with
- * `keepOutcome`, which those releases do not have, is rejected.
+ * Such ids are safe if all jobs have a `jobId`, so they cause only one warning. A job with `keepOutcome` is rejected.
  */
 export class GeneratedIds {
   readonly #topic: string;

@@ -265,7 +265,7 @@ export class JobAdmin<Data> {
     return { topic: this.#topic, group: named ?? (await this.#choice.choose()) };
   }
 
-  /** For `add`, and for the calls that succeeded in earlier releases whichever groups the topic had. */
+  /** For `add`, and for the other calls that succeed whichever groups the topic has. */
   async #queueOrDefault(
     named: NamedGroup,
     onWarning: (warning: string) => void = (warning) => this.#warnOnce(warning),

@@ -14,7 +14,7 @@ import {
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { checkForce, checkTopicCharacters, warnOfArguments } from "./arguments.ts";
+import { checkForce, checkNoMoreArguments, checkTopicCharacters } from "./arguments.ts";
 import { Attempt } from "./attempt.ts";
 import { checkName, connect, publicError } from "./connect.ts";
 import { QueueError, UnrecoverableError } from "./errors.ts";
@@ -156,7 +156,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
    */
   waitUntilReady(): Promise<void>;
   waitUntilReady(...extra: unknown[]): Promise<void> {
-    warnOfArguments("waitUntilReady(), which has no timeout", extra);
+    checkNoMoreArguments("waitUntilReady(), which has no timeout", extra);
     if (this.#isReady) return Promise.resolve();
     if (this.#startFailure !== null) return Promise.reject(this.#startFailure);
     return new Promise((resolve, reject) => this.#readyWaiters.push({ resolve, reject }));
@@ -176,7 +176,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
    */
   pause(): Promise<void>;
   pause(...extra: unknown[]): Promise<void> {
-    warnOfArguments("pause(); omit await to continue while jobs are in progress", extra);
+    checkNoMoreArguments("pause(); omit await to continue while jobs are in progress", extra);
     this.#isPaused = true;
     this.#updateCapacity();
     return this.#exceptCaller(
@@ -190,7 +190,7 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   /** Lets this worker acquire jobs again after {@link pause}. */
   resume(): void;
   resume(...extra: unknown[]): void {
-    warnOfArguments("resume()", extra);
+    checkNoMoreArguments("resume()", extra);
     this.#isPaused = false;
     this.#updateCapacity();
     for (const resolve of this.#pauseWaiters.splice(0)) resolve();

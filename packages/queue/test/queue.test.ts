@@ -206,7 +206,7 @@ it("has a README that starts with the example", () => {
   expect(example.inReadme[0]).toBe(example.code);
 });
 
-it("warns of options that it accepts only for released programs", async () => {
+it("warns of TLS options that it does not use", async () => {
   const { brokers } = await openNode();
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   openQueue("jobs", { brokers, ssl: { CA: "" } as never });

@@ -222,16 +222,14 @@ it("rejects invalid options", () => {
   expect(() => Reflect.construct(Worker, ["topic", () => {}, { brokers }, {}])).toThrow("too many arguments");
 });
 
-it("warns of arguments that its methods do not have, and of an event that it never emits", async () => {
+it("rejects arguments that its methods do not have, and warns of an event that it never emits", async () => {
   const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   const { worker } = openWorker("topic", () => {}, { brokers, signal: null, fromBeginning: 0 } as never);
   for (const method of [worker.pause, worker.resume, worker.waitUntilReady]) {
-    await Reflect.apply(method, worker, [true]);
-    expect(warning.mock.lastCall![0]).toContain(`arguments are ignored; the call is ${method.name}()`);
+    expect(() => Reflect.apply(method, worker, [true])).toThrow(`too many arguments; the call is ${method.name}()`);
   }
   expect(() => Reflect.apply(worker.close, worker, [{ graceful: true }])).toThrow("must be true or false");
-  await Reflect.apply(worker.close, worker, [1]);
-  expect(warning.mock.lastCall![0]).toBe("close(force) is graceful, because its argument is not true");
+  expect(() => Reflect.apply(worker.close, worker, [1])).toThrow("must be true or false, but is 1");
   openWorker("topic", (_job: unknown, _done?: unknown) => {}, { brokers });
   expect(warning.mock.lastCall![0]).toContain("a handler receives only the job");
   Reflect.apply(worker.on, worker, ["stalled", () => {}]);

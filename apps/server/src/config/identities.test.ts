@@ -69,6 +69,9 @@ describe("bootstrap users", () => {
   it("are never ignored under an unknown name", () => {
     expect(() => names({ overrides: [`chronik.founding.users=${ADMIN}`] })).toThrow("did you mean");
     expect(() => names({ environment: { KAFKA_CHRONIK_FOUNDING_USERS: ADMIN } })).toThrow("did you mean");
+    const file = "chronik.bootstrap.users.file";
+    expect(() => names({ overrides: ["chronik.founding.users.file=users"] })).toThrow(`did you mean ${file}?`);
+    expect(() => names({ environment: { KAFKA_CHRONIK_FOUNDING_USERS_FILE: "users" } })).toThrow(`(${file})?`);
   });
 
   it("can come from a file, which may be deleted once the data directory is formatted", () => {

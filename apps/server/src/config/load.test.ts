@@ -358,7 +358,7 @@ describe("warns and continues", () => {
     ]);
   });
 
-  it("for an invalid share group setting, which earlier versions ignored", () => {
+  it("for an invalid share group setting", () => {
     const { config, warnings } = load({ overrides: ["group.share.max.size=many", "group.share.max.share.sessions=9"] });
     expect(warnings).toEqual([expect.stringMatching(/group.share.max.size=many must be .*; it has no effect$/)]);
     expect(config.broker.shareGroups).toMatchObject({ sizeMax: 200, sessionsMax: 9 });
@@ -372,6 +372,24 @@ describe("warns and continues", () => {
       "p line 2: unknown configuration log.dris has no effect; did you mean log.dirs?",
       "p line 3: unknown configuration num.partitions\\u00a0 has no effect; did you mean num.partitions?",
       "--override: unknown configuration broker.rak has no effect; did you mean broker.rack?",
+    ]);
+  });
+
+  it("but not for an unknown chronik.* name, unless it is in a variable", () => {
+    writeFileSync(join(directory, "p"), "chronik.color=red\n");
+    expect(() => load({ file: "p" })).toThrow(
+      "p line 1: unknown configuration chronik.color; correct the name or remove",
+    );
+    expect(() => load({ overrides: ["chronik.image.default=x"] })).toThrow("did you mean chronik.image.defaults?");
+    const environment = {
+      KAFKA_CHRONIK_COLOR: "red",
+      KAFKA_CHRONIK_PORT: "tcp://10.0.0.1:9092",
+      KAFKA_CHRONIK_PORT_9092_TCP_ADDR: "10.0.0.1",
+      KAFKA_CHRONIK_SERVICE_HOST: "10.0.0.1",
+      KAFKA_CHRONIK_SERVICE_PORT_ADMIN: "9480",
+    };
+    expect(load({ environment }).warnings).toEqual([
+      "these variables are not node settings and have no effect: KAFKA_CHRONIK_COLOR",
     ]);
   });
 

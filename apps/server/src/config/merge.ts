@@ -49,6 +49,17 @@ function safetyProblem({ name, isVariable }: Setting): string | undefined {
   return `unknown configuration ${visible(name)}, without which records could be lost; did you mean ${likely}?`;
 }
 
+/**
+ * Returns the problem if the unknown name is in Chronik's namespace, which no plugin or other broker uses. Variables are
+ * exempt: Kubernetes sets `KAFKA_CHRONIK_*` for a service named kafka-chronik, and other programs may do the same.
+ */
+function ownNameProblem({ name, isVariable }: Setting): string | undefined {
+  if (isVariable || !name.startsWith("chronik.")) return undefined;
+  const nearest = nearestName(name, Object.keys(NODE_CONFIGS));
+  const advice = nearest === undefined ? "correct the name or remove it" : `did you mean ${nearest}?`;
+  return `unknown configuration ${visible(name)}; ${advice}`;
+}
+
 /** The security settings of Kafka clients that brokers do not have. */
 const CLIENT_NAMES: readonly string[] = ["security.protocol", "sasl.mechanism", "sasl.oauthbearer.header.urlencode"];
 
@@ -77,7 +88,7 @@ class Merged implements MergedSettings {
   /** Call after all layers have been added, because the verdict on a near miss depends on what else is set. */
   reportUnknown(): void {
     for (const setting of this.#unknown) {
-      const problem = this.#securityProblem(setting) ?? safetyProblem(setting);
+      const problem = this.#securityProblem(setting) ?? safetyProblem(setting) ?? ownNameProblem(setting);
       if (problem === undefined) this.#warnOfUnknown(setting);
       else this.problems.push(`${setting.origin}: ${problem}`);
     }

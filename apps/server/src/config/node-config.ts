@@ -324,7 +324,7 @@ function assemble(
       securedListeners: listeners.clientListeners.flatMap(({ name }) => (openListeners.includes(name) ? [] : name)),
       ...((openListeners.length === 0 || !values["chronik.allow.anonymous"]) && { openListeners }),
       nodeId,
-      dataFolder: dataDir,
+      dataDir,
       segmentMs,
       retentionMs,
       voters: [...voters.keys()],
@@ -363,7 +363,7 @@ function brokerOptions(
   values: NodeConfigValues,
   derived: Pick<
     BrokerOptions,
-    "nodeId" | "dataFolder" | "voters" | "peering" | "nodeConfigs" | "openListeners" | "securedListeners"
+    "nodeId" | "dataDir" | "voters" | "peering" | "nodeConfigs" | "openListeners" | "securedListeners"
   > &
     Identities & {
       segmentMs: number;

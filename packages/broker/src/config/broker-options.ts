@@ -159,9 +159,7 @@ export interface BrokerOptions {
   /** Returns the URL of this node's schema registry for DescribeConfigs, or null if it is not listening. */
   readonly schemaRegistryUrl?: () => string | null;
   /** Absolute path of the directory that holds all of the node's data. No other process may use it. */
-  readonly dataDir?: string;
-  /** The data directory, if `dataDir` is not set. `BrokerNode` requires only one of the two. */
-  readonly dataFolder: string;
+  readonly dataDir: string;
   /**
    * The initial voters, including this node, in ascending order. Applies until the membership changes. Empty if this
    * node joins a running cluster.

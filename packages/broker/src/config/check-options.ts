@@ -125,9 +125,8 @@ const OPTIONS: Checks<BrokerOptions> = {
   rack: nullable(checkString),
   machine: omissible(checkNodeId),
   schemaRegistryUrl: omissible(checkFunction),
-  // `dataDirOf` checks whichever applies.
-  dataDir: unchecked,
-  dataFolder: unchecked,
+  // An empty path, as from an unset shell variable, would mean the working directory or the root.
+  dataDir: checkName,
   voters: arrayOf(checkNodeId),
   peering: settings<Group<"peering">>({
     address,

@@ -42,14 +42,6 @@ const TOPIC_DEFAULTS = Object.fromEntries(
   }),
 ) as { [Name in keyof Synonyms as Synonyms[Name]]: (typeof TOPIC_CONFIGS)[Name] };
 
-/**
- * Keeps released {@link TOPIC_DEFAULTS} at their position in the table, which is the order in which problems are
- * reported. A new one needs no position.
- */
-function positionOf(...names: (keyof typeof TOPIC_DEFAULTS)[]): object {
-  return Object.fromEntries(names.map((name) => [name, TOPIC_DEFAULTS[name]]));
-}
-
 /** Accepts the same values as Kafka but always applies the strictest one, 1. */
 function strict(config: ConfigDefinition<number, string>): ConfigDefinition<number, string> {
   return {
@@ -178,22 +170,11 @@ const TOPICS = {
       "The default replication factor for new topics. If the cluster has fewer nodes, a topic gets one replica " +
       "per node and the remaining replicas as nodes join. Defaults to 3.",
   }),
-  ...positionOf("min.insync.replicas", "message.max.bytes", "log.segment.bytes", "log.roll.ms"),
   "log.roll.hours": intConfig({
     default: 168,
     min: 1,
     doc: "The maximum time before a new log segment is rolled, in hours. Used if log.roll.ms is not set.",
   }),
-  ...positionOf(
-    "log.message.timestamp.after.max.ms",
-    "log.message.timestamp.before.max.ms",
-    "log.message.timestamp.type",
-    "log.cleanup.policy",
-    "log.cleaner.delete.retention.ms",
-    "log.cleaner.min.cleanable.ratio",
-    "log.cleaner.min.compaction.lag.ms",
-    "log.cleaner.max.compaction.lag.ms",
-  ),
   "log.flush.interval.messages": strict(
     limitConfig({
       min: 1,
@@ -201,19 +182,6 @@ const TOPICS = {
         "In Kafka, the number of records after which a log is flushed to disk. Chronik always flushes records " +
         "before acknowledging them. To relax this at the risk of data loss, set flush.messages on the topic.",
     }),
-  ),
-  ...positionOf(
-    "log.flush.interval.ms",
-    "log.index.interval.bytes",
-    "log.index.size.max.bytes",
-    "log.local.retention.bytes",
-    "log.local.retention.ms",
-    "log.preallocate",
-    "log.remote.copy.lag.bytes",
-    "log.remote.copy.lag.ms",
-    "log.roll.jitter.ms",
-    "log.segment.delete.delay.ms",
-    "log.retention.ms",
   ),
   "log.retention.minutes": intConfig({
     default: null,
@@ -227,13 +195,11 @@ const TOPICS = {
     minTaken: INT_MIN,
     doc: "The log retention time in hours. Used if neither log.retention.ms nor log.retention.minutes is set.",
   }),
-  ...positionOf("log.retention.bytes"),
   "log.retention.check.interval.ms": longConfig({
     default: 300_000,
     min: 1,
     doc: "The interval in milliseconds between checks for log segments that are eligible for deletion.",
   }),
-  ...positionOf("compression.gzip.level", "compression.lz4.level", "compression.type", "compression.zstd.level"),
   "delete.topic.enable": booleanConfig({
     default: true,
     doc: "Whether clients may delete topics. Applies only to requests sent to this node, so set it on all nodes.",
@@ -631,13 +597,6 @@ export type NodeConfigValues = {
     ? ConfigValue<(typeof NODE_CONFIGS)[Name]>
     : ConfigValue<(typeof NODE_CONFIGS)[Name]> | null;
 };
-
-/** The settings that were added after 0.4, which is the last version whose exported values required all settings. */
-type LaterConfigName = "chronik.image.defaults" | "health.accepted.risks" | "max.decompressed.message.bytes";
-
-/** The values as the main entry point exports them. Programs that wrote them for 0.4 lack the later settings. */
-export type ReleasedNodeConfigValues = Omit<NodeConfigValues, LaterConfigName> &
-  Partial<Pick<NodeConfigValues, LaterConfigName>>;
 
 /** Alternative names of configurations. */
 export const NODE_CONFIG_SYNONYMS: ReadonlyMap<string, NodeConfigName> = new Map([

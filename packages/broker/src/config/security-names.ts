@@ -43,6 +43,7 @@ const VARIANTS: readonly (readonly [pattern: RegExp, meant: string])[] = [
   [/^listeners?\.security\.proto|^(listeners?\.|security\.)protocols?\.map/, "listener.security.protocol.map"],
   [/^chronik\.(cluster\.)?secret/, "chronik.cluster.secret"],
   [/^chronik\.(admin\.)?(token|password|secret)/, "chronik.admin.token"],
+  [/^chronik\.founding\.users\.file/, "chronik.bootstrap.users.file"],
   [/^chronik\.founding\.users/, "chronik.bootstrap.users"],
   [/^chronik\.admin\.(tls|https)/, "chronik.admin.ssl"],
   [/^chronik\.schema\.registry\.(ssl|tls|https)/, "chronik.schema.registry.ssl"],

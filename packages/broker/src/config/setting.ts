@@ -19,7 +19,7 @@ export interface TopicSetting extends Setting {
   readonly nodeName: string | null;
   /**
    * The member of `TopicConfig` that holds the effective value. Null if the configuration has no effect, or is read
-   * only with `ownTopicConfig`. Only the released members of `compaction` and `compression` contain a dot.
+   * only with `ownTopicConfig`. Only the members of `compaction` and `compression` contain a dot.
    */
   readonly member: string | null;
   /**

@@ -8,7 +8,7 @@ function lenient<Table extends Record<string, ConfigDefinition<unknown>>>(table:
   return Object.fromEntries(Object.entries(table).map(([name, one]) => [name, { ...one, lenient: true }])) as Table;
 }
 
-/** The node settings of share groups. They are lenient because earlier versions accepted any value for them. */
+/** The node settings of share groups. An invalid one is only a warning, as the manual promises. */
 export const SHARE_CONFIGS = lenient({
   "group.share.session.timeout.ms": intConfig({
     default: 45_000,

@@ -56,7 +56,7 @@ export interface StoredCompression {
 
 /** The effective configuration of a topic. An optional member that is omitted has the default of its configuration. */
 export interface TopicConfig extends DeclaredMembers {
-  // These members were released in this form. A new one comes from its declaration, and is not listed here.
+  // A new member comes from its declaration, and is not listed here.
   readonly minInsyncReplicas: number;
   readonly segmentBytes: number;
   readonly segmentMs: number;

@@ -26,7 +26,7 @@ export function describeLogDirsHandler(services: PartitionServices): Handler<typ
 }
 
 function describeDirectory(services: PartitionServices, { topics }: Request, version: number): DirResponse {
-  const { dataFolder: logDir } = services.options;
+  const { dataDir: logDir } = services.options;
   try {
     const volume = version >= VOLUME_VERSION ? services.ports.disk.volume?.(logDir) : undefined;
     const cordon = { isCordoned: isCordoned(services.image(), services.options.nodeId) };

@@ -25,7 +25,6 @@ import {
   validateGroupConfig,
 } from "../config/index.ts";
 import { openRaftLog, validateAlteration } from "../controller/index.ts";
-import { dataDirOf, type WithDataDir } from "../data-dir-option.ts";
 import type { AccessChange, MetadataCommand } from "../metadata/index.ts";
 import {
   ALL_NODES,
@@ -257,20 +256,21 @@ export class AdoptedMetadata {
    * Writes the metadata to a data directory that has no metadata log. Calls `done` once it is durable or has failed.
    */
   write(
-    at: WithDataDir<{
+    at: {
       readonly disk: Disk;
-      readonly dataFolder: string;
+      readonly dataDir: string;
       readonly defer: Defer;
       readonly timers: Timers;
       /** The name of the log's directory. Default `raft`. */
       readonly name?: string;
-    }>,
+    },
     done: (error: Error | null) => void,
   ): void {
     checkWritePorts(at, "at");
     checkFunction(done, "done");
     const { disk, defer, timers, name = "raft" } = at;
-    const dataDir = dataDirOf(at);
+    const { dataDir } = at;
+    checkName(dataDir, "dataDir");
     // What an interrupted call has written may be written again. A node that has run has voted, or has a later term.
     const { term, vote } = storedRaftLog(disk, dataDir, name).hardState();
     if (term > TERM || vote !== 0) {
@@ -310,7 +310,7 @@ export class AdoptedMetadata {
       if (!isDone) done(error);
       isDone = true;
     };
-    this.write({ disk, dataFolder: directory, defer, timers }, (error) => {
+    this.write({ disk, dataDir: directory, defer, timers }, (error) => {
       if (error !== null) return finish(error);
       try {
         adoptLogs({ disk, directory }, logs);

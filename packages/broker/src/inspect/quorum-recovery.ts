@@ -19,9 +19,8 @@ import {
   unsafelyRecoverQuorum,
 } from "@chronik/raft-core";
 import type { Defer, Disk, Timers } from "@chronik/wal";
-import { arrayOf, checkFunction, checkNodeId } from "../checks.ts";
+import { arrayOf, checkFunction, checkName, checkNodeId } from "../checks.ts";
 import { configurationInNodeIds, directoryOf, inNodeIds, openRaftLog } from "../controller/index.ts";
-import { dataDirOf, type WithDataDir } from "../data-dir-option.ts";
 import type { MetadataImage, SetDesiredRole, TopicImage } from "../metadata/index.ts";
 import {
   encodeProposal,
@@ -39,8 +38,7 @@ import { storedRaftLog } from "./stored-metadata.ts";
 /** The data directory of a stopped node. */
 export interface RecoveryTarget {
   readonly disk: Disk;
-  /** Callers can pass `dataDir` instead. */
-  readonly dataFolder: string;
+  readonly dataDir: string;
   readonly nodeId: NodeId;
 }
 
@@ -77,13 +75,14 @@ export interface RecoveryPlan {
  * @throws RaftLogError or MetadataError if its contents are invalid.
  */
 export function planRecovery(
-  target: WithDataDir<RecoveryTarget>,
+  target: RecoveryTarget,
   intactNodes: readonly NodeId[] = [],
 ): RecoveryPlan | { readonly refusal: RecoveryRefusal } {
   const { disk, nodeId } = target;
   checkNodeId(nodeId, "target.nodeId");
   arrayOf(checkNodeId)(intactNodes, "intactNodes");
-  const log = storedRaftLog(disk, dataDirOf(target));
+  checkName(target.dataDir, "dataDir");
+  const log = storedRaftLog(disk, target.dataDir);
   // A recovery commits the whole log.
   const image = lastStoredImage(log);
   const result = recover(log, image, nodeId);
@@ -114,7 +113,7 @@ export function planRecovery(
  * @param target.incarnation A new UUID.
  */
 export function recoverQuorum(
-  target: WithDataDir<RecoveryTarget> & {
+  target: RecoveryTarget & {
     readonly incarnation: string;
     readonly defer: Defer;
     readonly timers: Timers;
@@ -124,7 +123,8 @@ export function recoverQuorum(
   checkRecoveryTarget(target, "target");
   checkFunction(done, "done");
   const { disk, nodeId, incarnation, defer, timers } = target;
-  const dataDir = dataDirOf(target);
+  const { dataDir } = target;
+  checkName(dataDir, "dataDir");
   const stored = storedRaftLog(disk, dataDir);
   const image = lastStoredImage(stored);
   const result = recover(stored, image, nodeId);

@@ -94,7 +94,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const { wal, raftLog, memory } = storage;
   const diskMonitor = new DiskMonitor({ ...node.ports, wal, raftLog, limitMs: node.options.brokerSessionTimeoutMs });
   const { raftSnapshotEntries, replication: sourceLimits } = init.storage;
-  const snapshotEntries = raftSnapshotEntries ?? metadataLogSizes(node.ports, node.options.dataFolder).snapshotEntries;
+  const snapshotEntries = raftSnapshotEntries ?? metadataLogSizes(node.ports, node.options.dataDir).snapshotEntries;
   const log = metadataLogSubsystem(node, { raftLog, diskMonitor, snapshotEntries, onLeadership });
   const { metadata } = log;
   const voting = quorumSubsystem(node, { log, storage, connections, clock, onOutdated });

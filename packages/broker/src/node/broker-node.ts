@@ -4,7 +4,6 @@ import type { BackupHost, BackupService, TierReader } from "../backup/index.ts";
 import { checkBoolean, checkBytes, checkFunction, checkObject, omissible, withoutNulls } from "../checks.ts";
 import { type BrokerOptions, normalizedOptions } from "../config/index.ts";
 import { type DiskStall, formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
-import { dataDirOf, type WithDataDir } from "../data-dir-option.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
 import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE } from "../metadata/index.ts";
@@ -33,7 +32,7 @@ const NO_QUORUM = "this node is not connected to a majority of the voters";
 /** The argument of the {@link BrokerNode} constructor. */
 export interface BrokerNodeInit {
   readonly ports: BrokerPorts;
-  readonly options: WithDataDir<BrokerOptions>;
+  readonly options: BrokerOptions;
   readonly storage?: StorageTuning;
   /** Creates the node's backup service. For Chronik's own server; it may change in any release. Default: no backup. */
   readonly createBackup?: ((host: BackupHost) => BackupService) | undefined;
@@ -126,7 +125,7 @@ export class BrokerNode {
     checkFunction(init.onFatal, "onFatal");
     omissible(checkFunction)(init.onForgotten, "onForgotten");
     this.#ports = withoutNulls(init.ports);
-    this.#options = { ...normalizedOptions(init.options), dataFolder: dataDirOf(init.options) };
+    this.#options = normalizedOptions(init.options);
     this.#storage = init.storage ?? {};
     this.#remoteStorage = { createBackup: init.createBackup, createTierReader: init.createTierReader };
     this.#onFatal = init.onFatal;

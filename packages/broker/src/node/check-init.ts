@@ -14,7 +14,6 @@ import {
   withMethods,
 } from "../checks.ts";
 import { checkOptions, OPTION_NAMES } from "../config/index.ts";
-import { dataDirOf } from "../data-dir-option.ts";
 import type { Endpoint } from "../metadata/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { checkAuthorizer } from "../security/index.ts";
@@ -57,6 +56,12 @@ const checkPorts = members<BrokerPorts>(PORTS);
 const CONNECTION_SECURITY = /^(sasl|ssl|tls|auth|authentication)$/i;
 /** Members of `options.acls`. Outside it they do not enable authorization. */
 const ACL_NAMES = ["superUsers", "allowsEveryoneWithoutAcl"];
+/** The replacements of removed options, which are too different to pass for misspellings. */
+const RENAMED: ReadonlyMap<string, string> = new Map([
+  ["dataFolder", "dataDir"],
+  ["folder", "dataDir"],
+  ["foundingUsers", "bootstrapUsers"],
+]);
 
 interface Init {
   readonly ports: object;
@@ -83,6 +88,7 @@ export function checkPlacement(init: Partial<Init>, names: readonly string[]): v
   for (const [place, object, known] of places) {
     for (const [key, value] of Object.entries(object)) {
       if (value === undefined || value === null || known.includes(key)) continue;
+      if (RENAMED.has(key)) throw new TypeError(`${key} is not an option; rename it to ${RENAMED.get(key)}`);
       const home = places.find(([, , itsNames]) => itsNames.includes(key));
       if (home !== undefined && Reflect.get(home[1], key) === undefined) {
         throw new TypeError(`${key} has no effect in ${place}; move it to ${home[0]}`);
@@ -117,7 +123,6 @@ function checkNotSecurity(
 
 /** @throws TypeError if an option or a port is missing or invalid. */
 export function checkValues({ options, ports }: Init): void {
-  dataDirOf(options);
   checkOptions(options, "options");
   checkPorts(ports, "ports");
 }

@@ -71,16 +71,16 @@ export interface Storage {
 export function openStorage(init: StorageInit): Storage {
   const { ports, options } = init;
   const { disk, logger } = ports;
-  disk.makeFolder(options.dataFolder);
-  warnOfSmallVolume(ports, options.dataFolder);
-  if (options.hasJournalDevice) warnOfSmallVolume(ports, `${options.dataFolder}/journal`);
-  const memory = new NodeMemory({ dataDir: options.dataFolder, directoryId: options.directoryId, disk, logger });
+  disk.makeFolder(options.dataDir);
+  warnOfSmallVolume(ports, options.dataDir);
+  if (options.hasJournalDevice) warnOfSmallVolume(ports, `${options.dataDir}/journal`);
+  const memory = new NodeMemory({ dataDir: options.dataDir, directoryId: options.directoryId, disk, logger });
   let registered: StorageListeners | undefined;
   const listen = (listeners: StorageListeners) => {
     registered = listeners;
   };
   try {
-    const format = new DirectoryFormat(disk, options.dataFolder);
+    const format = new DirectoryFormat(disk, options.dataDir);
     const raftLog = openMetadataLog(init, memory);
     requireMetadata(init, raftLog);
     const wal = openWal(init, {
@@ -100,8 +100,8 @@ export function openStorage(init: StorageInit): Storage {
 
 function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, memory: NodeMemory): DurableRaftLog {
   const { disk, timers } = ports;
-  const directory = `${options.dataFolder}/raft`;
-  const { reserveBytes } = metadataLogSizes(ports, options.dataFolder);
+  const directory = `${options.dataDir}/raft`;
+  const { reserveBytes } = metadataLogSizes(ports, options.dataDir);
   let raftLog: DurableRaftLog;
   try {
     raftLog = openRaftLog({
@@ -123,7 +123,7 @@ function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, me
     }
     SIMULATION: globalThis.chronikSometimes?.("a corrupt metadata log is set aside");
     const [aside] = setAside(disk, {
-      directory: options.dataFolder,
+      directory: options.dataDir,
       names: ["raft"],
       suffix: `damaged-${memory.starts}`,
     });
@@ -138,18 +138,18 @@ function openMetadataLog({ ports, options, storage, onFailure }: StorageInit, me
   throw new RaftLogError(`${lost}, but ends at entry ${raftLog.lastIndex()}. ${metadataRemedy(options)}`);
 }
 
-function metadataRemedy({ dataFolder }: BrokerOptions): string {
+function metadataRemedy({ dataDir }: BrokerOptions): string {
   return (
     "Restore the files, or specify other nodes of the cluster with --join. If this is the only node, run " +
-    `chronik journal reset ${dataFolder} --raft, which rebuilds the metadata and keeps the records`
+    `chronik journal reset ${dataDir} --raft, which rebuilds the metadata and keeps the records`
   );
 }
 
 /** Without other nodes to supply the metadata, the node would bootstrap a new cluster and set all logs aside. */
 function requireMetadata({ ports: { disk }, options }: StorageInit, raftLog: DurableRaftLog): void {
-  if (hasOthers(options) || raftLog.lastIndex() > 0 || listLogs(disk, options.dataFolder).length === 0) return;
+  if (hasOthers(options) || raftLog.lastIndex() > 0 || listLogs(disk, options.dataDir).length === 0) return;
   raftLog.abandon();
-  const problem = `${options.dataFolder} has partition logs, but its metadata log is missing or empty`;
+  const problem = `${options.dataDir} has partition logs, but its metadata log is missing or empty`;
   throw new RaftLogError(`${problem}. ${metadataRemedy(options)}`);
 }
 
@@ -200,7 +200,7 @@ function openWal(
 ): Wal {
   try {
     try {
-      requireJournal(init.ports.disk, init.options.dataFolder, { memory, raftLog });
+      requireJournal(init.ports.disk, init.options.dataDir, { memory, raftLog });
       return recoverWal(init, callbacks);
     } catch (error) {
       if (!(error instanceof CorruptionError)) throw error;
@@ -222,7 +222,7 @@ function rebuildAfter(
   { ports: { disk, clock, logger }, options }: StorageInit,
   { memory, raftLog }: Pick<Storage, "memory" | "raftLog">,
 ): void {
-  const { dataFolder: dataDir, nodeId } = options;
+  const { dataDir, nodeId } = options;
   // A journal on its own device may only be the wrong copy, and the right one would lose nothing.
   if (disk.exists(`${dataDir}/${JOURNAL_END_FILE}`)) {
     error.message +=
@@ -251,7 +251,7 @@ function recoverWal(
   const { disk, timers, clock, logger, allocate, buffers, verifyingReader } = ports;
   return Wal.open({
     disk,
-    directory: options.dataFolder,
+    directory: options.dataDir,
     framing: kafkaBatchFraming,
     timers,
     wallClock: clock,

@@ -40,7 +40,7 @@ type SegmentConfigName = `${"offsets.topic" | "transaction.state.log" | "share.c
  * single group would otherwise fill a small volume.
  */
 export function withFittingSegments(ports: Pick<BrokerPorts, "disk">, options: BrokerOptions): BrokerOptions {
-  const limitBytes = Math.max(1, Math.floor((volumeSizeOf(ports, options.dataFolder) * FILE_SHARE) / MIB)) * MIB;
+  const limitBytes = Math.max(1, Math.floor((volumeSizeOf(ports, options.dataDir) * FILE_SHARE) / MIB)) * MIB;
   const fit = (name: SegmentConfigName, sizeBytes: number): number => {
     const isSet = options.nodeConfigs.get(name)?.source === "static" || `${sizeBytes}` !== NODE_CONFIGS[name].default;
     return isSet ? sizeBytes : Math.min(sizeBytes, limitBytes);

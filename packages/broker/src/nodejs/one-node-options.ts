@@ -7,12 +7,10 @@ import {
   OPTION_NAMES,
   STANDARD_TOPIC_CONFIG,
 } from "../config/index.ts";
-import { dataDirOf } from "../data-dir-option.ts";
 
 /** The required options of a single node. All others have defaults. */
 export type OneNodeOptions = Partial<BrokerOptions> &
-  Pick<BrokerOptions, "clusterId" | "directoryId" | "incarnation"> &
-  ({ readonly dataDir: string } | { readonly dataFolder: string });
+  Pick<BrokerOptions, "clusterId" | "dataDir" | "directoryId" | "incarnation">;
 
 /**
  * Returns options for a single-node cluster. Uses Kafka's defaults, plus two overrides from its single-node
@@ -21,9 +19,7 @@ export type OneNodeOptions = Partial<BrokerOptions> &
  */
 export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
   checkObject(options, "options");
-  // The result has only `dataFolder`, so that a caller can override the directory under either name.
-  const { dataDir: _, ...given } = options;
-  const nodeId = given.nodeId ?? 1;
+  const nodeId = options.nodeId ?? 1;
   const address = { host: "localhost", port: 0 };
   const standards = {
     nodeId,
@@ -80,10 +76,10 @@ export function oneNodeOptions(options: OneNodeOptions): BrokerOptions {
     nodeConfigs: defaults(),
   } satisfies Partial<BrokerOptions>;
   checkSpelling(options, "options", OPTION_NAMES);
-  const merged = withDefaults(standards, given, "options") as BrokerOptions;
+  const merged = withDefaults(standards, options, "options") as BrokerOptions;
   // An explicit `undefined` turns these optional features off.
-  const off = Object.entries(given).filter(([name, value]) => value === undefined && OPTIONAL.includes(name));
-  return { ...merged, ...Object.fromEntries(off), dataFolder: dataDirOf(options) };
+  const off = Object.entries(options).filter(([name, value]) => value === undefined && OPTIONAL.includes(name));
+  return { ...merged, ...Object.fromEntries(off) };
 }
 
 const OPTIONAL: readonly string[] = ["scrubber", "diskFreeWarningPercent"];

@@ -2,9 +2,8 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { nodeBufferPool, restrictDirectory } from "@chronik/wal/internal/node";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
-import { checkFunction, checkObject, checkPort, checkString } from "../checks.ts";
+import { checkFunction, checkName, checkObject, checkPort, checkString } from "../checks.ts";
 import type { BrokerOptions } from "../config/index.ts";
-import { dataDirOf } from "../data-dir-option.ts";
 import { BrokerError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
 import { abandonNode, BrokerNode, checkPlacement, checkValues } from "../node/index.ts";
@@ -31,7 +30,7 @@ export interface StartBrokerOptions {
    * wait for other nodes, such as `voters: [1, 2]`, are rejected.
    *
    * The data directory determines `clusterId` and `directoryId`, and each start draws a new `incarnation`, so these
-   * three are ignored here. So are `dataDir` and `dataFolder`: only the top-level `dataDir` applies.
+   * three are ignored here. So is `dataDir`: only the top-level one applies.
    */
   readonly options?: Partial<BrokerOptions>;
   /** Overrides the defaults of `nodePorts`, for example the logger. */
@@ -71,7 +70,7 @@ export interface RunningBroker {
 export async function startBroker(init: StartBrokerOptions): Promise<RunningBroker> {
   const settings = settingsOf(init);
   const { host, port, ports } = settings;
-  const dataDir = settings.options.dataFolder;
+  const dataDir = settings.options.dataDir;
   createDurableDirectory(dataDir, { isPrivate: true });
   const lock = await SocketLock.acquire(dataDir, (owner = "another process") => {
     return new BrokerError("folderNotUsable", `${dataDir} is in use by ${owner}: stop it, or choose another directory`);
@@ -107,7 +106,8 @@ function settingsOf(init: StartBrokerOptions): Settings {
   checkPort(port, "port");
   checkFunction(onFatal, "onFatal");
   checkPlacement(init, NAMES);
-  const dataDir = resolve(dataDirOf(init));
+  checkName(init.dataDir, "dataDir");
+  const dataDir = resolve(init.dataDir);
   const own = { clusterId: "unclaimed", directoryId: "unclaimed", dataDir, incarnation: nodeRandom.uuid() };
   const options = oneNodeOptions({ ...init.options, ...own });
   const given = nodePorts(init.ports ?? {});
@@ -119,11 +119,11 @@ function settingsOf(init: StartBrokerOptions): Settings {
 }
 
 /** The broker receives no messages from other nodes, so it would wait forever for a cluster that needs them. */
-function checkSingleVoter({ nodeId, voters, peering, bootstrapPolicy, dataFolder }: BrokerOptions): void {
+function checkSingleVoter({ nodeId, voters, peering, bootstrapPolicy, dataDir }: BrokerOptions): void {
   const rejected = (problem: string) =>
     new TypeError(`${problem}, but startBroker runs node ${nodeId} alone; remove the option, or use BrokerNode`);
   // The other options apply only until the cluster has been bootstrapped.
-  const isNew = !existsSync(join(dataFolder, META_FILE));
+  const isNew = !existsSync(join(dataDir, META_FILE));
   if (!voters.includes(nodeId) || (isNew && voters.length > 1)) throw rejected(`options.voters is [${voters}]`);
   if (isNew && peering.voters.size > 1) throw rejected(`options.peering.voters has ${peering.voters.size} nodes`);
   if (isNew && peering.voters.size === 1 && bootstrapPolicy === "never") {
@@ -137,8 +137,8 @@ function bringUp(
   endpoint: Endpoint,
   onCreated: (node: BrokerNode) => void,
 ): Promise<BrokerNode> {
-  const { clusterId, directoryId } = claimDirectory(options.dataFolder, options.nodeId, ports.logger);
-  const [path] = restrictDirectory(options.dataFolder);
+  const { clusterId, directoryId } = claimDirectory(options.dataDir, options.nodeId, ports.logger);
+  const [path] = restrictDirectory(options.dataDir);
   if (path !== undefined)
     ports.logger.warn("other users may be able to read a file whose mode cannot be changed", { path });
   return new Promise((resolve, reject) => {

@@ -45,6 +45,8 @@ it.each([
   [{ options: { acls: { ...acls, allowsEveryoneWithoutAcl: "false" } } }, "must be true or false"],
   [{ options: { topicDefaults: { retentionMS: 1 } } }, "did you mean retentionMs?"],
   [{ options: { delegationTokens: { secretKey: 1234 } } }, "must be a non-empty string, but its type is number"],
+  [{ options: { foundingUsers: [] } }, "foundingUsers is not an option; rename it to bootstrapUsers"],
+  [{ options: { dataFolder: "/data" } }, "dataFolder is not an option; rename it to dataDir"],
   [{ options: { alcs: acls } }, "did you mean acls?"],
   [{ options: { superUsers: acls.superUsers } }, "superUsers has no effect in options; move it to options.acls"],
   [{ security: { sasl: {} } }, "sasl has no effect in security of the top-level argument"],

@@ -70,14 +70,14 @@ export function maintenanceSubsystem(
   services: ReplicaServices,
   inputs: MaintenanceInputs,
 ): MaintenanceSubsystem {
-  const { dataFolder, hasJournalDevice, diskFreeWarningPercent } = node.options;
+  const { dataDir, hasJournalDevice, diskFreeWarningPercent } = node.options;
   const percent = diskFreeWarningPercent ?? 0;
   const cleaner = makeCleaner(services, inputs.wal);
   const scrubber = makeScrubber(node, services, inputs);
-  const dataSpace = new DiskSpaceWarning(node.ports, dataFolder, percent);
+  const dataSpace = new DiskSpaceWarning(node.ports, dataDir, percent);
   const journalSpace = new DiskSpaceWarning(
     node.ports,
-    `${dataFolder}/journal`,
+    `${dataDir}/journal`,
     hasJournalDevice ? percent : 0,
     "journal",
   );
@@ -122,7 +122,7 @@ function makeScrubber(
     addressOf,
     self: options.nodeId,
     incarnation: options.incarnation,
-    dataDir: options.dataFolder,
+    dataDir: options.dataDir,
     options: options.scrubber ?? { bytesPerSecond: 0, intervalMs: SCRUB_INTERVAL_MS },
     bytesPerSecond: () => config.scrubberBytesPerSecond,
   });

@@ -63,7 +63,7 @@ export function partitionSubsystem(node: NodeContext, inputs: PartitionInputs): 
   const { cluster, wal, stats } = inputs;
   const { image } = cluster;
   let upper: UpperPorts;
-  const truncated = new TruncatedReplicas({ disk: ports.disk, dataDir: options.dataFolder, wal, logger: ports.logger });
+  const truncated = new TruncatedReplicas({ disk: ports.disk, dataDir: options.dataDir, wal, logger: ports.logger });
   const links = new ReplicationLinks({ clock: ports.clock, hasLeader: cluster.hasLeader });
   const arrivals = new Arrivals({
     stored: inputs.storedAges,
@@ -126,7 +126,7 @@ function makeReplicas(
   upper: () => UpperPorts,
 ): ReplicaManager {
   const { nodeId } = options;
-  const volumeBytes = volumeSizeOf(ports, options.dataFolder);
+  const volumeBytes = volumeSizeOf(ports, options.dataDir);
   const isrProposals = new IsrProposals({
     self: nodeId,
     timers: ports.timers,
@@ -147,7 +147,7 @@ function makeReplicas(
     runningMs: arrivals.nowMs,
     sourceLimits: { highWatermarkDelayMs: HIGH_WATERMARK_DELAY_MS, ...sourceLimits },
     rebalanceBytesPerS: () => config.autoRebalance.bytesPerS,
-    volume: () => volumeOf(ports, options.dataFolder),
+    volume: () => volumeOf(ports, options.dataDir),
     awaitsRepair: (partition) => upper().repairs.awaitsRepair(partition),
     tier: () => upper().tier,
     proposeTieredStart: (start, done) =>

@@ -171,7 +171,7 @@ function optionsOf(incarnation: string, directoryId: string): BrokerOptions {
     incarnation,
     directoryId,
     rack: null,
-    dataFolder: "/data",
+    dataDir: "/data",
     voters: [1],
     peering: { address: { host: "localhost", port: 9192 }, voters: new Map(), bootstrapServers: [], autoJoin: false },
     topicDefaults: { ...STANDARD_TOPIC_CONFIG, segmentBytes: 1024 * 1024, retentionMs: -1 },

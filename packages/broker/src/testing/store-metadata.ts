@@ -1,6 +1,5 @@
 import type { Defer, Disk, Timers } from "@chronik/wal";
 import { openRaftLog } from "../controller/raft/raft-log.ts";
-import { dataDirOf, type WithDataDir } from "../data-dir-option.ts";
 import type { MetadataCommand } from "../metadata/command.ts";
 import { encodeProposal } from "../metadata/proposal-codec.ts";
 
@@ -10,12 +9,12 @@ const FRAME_BYTES_MAX = 64 * 1024;
 
 /** Creates a data directory whose metadata log holds these commands from index 1 on, as if node 1 had proposed them. */
 export function storeMetadata(
-  at: WithDataDir<{ readonly disk: Disk; readonly dataFolder: string; readonly defer: Defer; readonly timers: Timers }>,
+  at: { readonly disk: Disk; readonly dataDir: string; readonly defer: Defer; readonly timers: Timers },
   { commands, commit }: { readonly commands: readonly MetadataCommand[]; readonly commit: number },
   done: (error: Error | null) => void,
 ): void {
   const { disk, defer, timers } = at;
-  const directory = `${dataDirOf(at)}/raft`;
+  const directory = `${at.dataDir}/raft`;
   const sizes = { journal: JOURNAL, frameBytesMax: FRAME_BYTES_MAX };
   const log = openRaftLog({ disk, directory, defer, timers, onFailure: done, ...sizes });
   const entries = commands.map((command, position) => {

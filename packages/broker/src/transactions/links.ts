@@ -54,7 +54,7 @@ export function linkTransactions(
     timers,
     logger,
     local: partitions,
-    lostMarkers: () => readLostMarkers(ports.disk, options.dataFolder),
+    lostMarkers: () => readLostMarkers(ports.disk, options.dataDir),
     outcomes: new OutcomeLookup({ self, image, local: outcomes, peers }),
   });
   replicas.addLeadershipListener({

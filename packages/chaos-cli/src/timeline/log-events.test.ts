@@ -12,10 +12,6 @@ const LOG = `2026-12-24 08:44:57.077 INFO  controller election role=follower ter
     at stack (file.js:1:2)
 2026-12-24 08:45`;
 
-test("understands the wording of earlier versions for an election", () => {
-  expect(eventsOfLog(LOG.replaceAll("controller election", "metadata leadership"), 2)).toEqual(eventsOfLog(LOG, 2));
-});
-
 test("extracts cluster events and the affected nodes from a node's log", () => {
   const events = eventsOfLog(LOG, 2).map(({ atMs, node, kind, phase = "", text }) =>
     [new Date(atMs).toISOString().slice(17, 23), node, kind, phase, text].join(" "),

@@ -14,9 +14,7 @@ interface Line {
 const LINES: readonly Line[] = [
   { begins: "startup 7/7", kind: "process", phase: "ends" },
   { begins: "fatal ", kind: "process" },
-  { begins: "this node cannot go on", kind: "process" }, // Logged by earlier versions.
   { begins: "controller election", kind: "election", node: "leader" },
-  { begins: "metadata leadership", kind: "election", node: "leader" }, // Logged by earlier versions.
   { begins: "leader changed", kind: "leader", node: "leader" },
   { begins: "partition offline", kind: "leader", node: "previousLeader" },
   { begins: "unclean leader election", kind: "leader" },

@@ -26,7 +26,6 @@ function awaitCompaction(cluster: Cluster, topic: string): ReturnType<typeof rea
   });
 }
 
-/** Compaction is only a warning, because earlier releases of `setup` accepted it. */
 function warnOfCompaction(problem: string): void {
   process.emitWarning(`${problem}; set its cleanup.policy to delete`, { type: "QueueWarning" });
 }

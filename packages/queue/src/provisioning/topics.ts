@@ -98,7 +98,7 @@ export async function addScheduleTopic(cluster: Cluster, topic: string, inherite
   const { target } = await readScheduleLink(cluster, topic);
   if (target === undefined) throw notVisible(name);
   if (target === topic) return;
-  // The queue continues without scheduling, because earlier releases gave the name no meaning.
+  // The queue continues without scheduling.
   const problem = `${name} already exists as another kind of topic`;
   const advice = "if a producer created it by mistake, delete it and call setup() again";
   warn(`${problem}, so its records are not delivered to ${topic}; ${advice}`);

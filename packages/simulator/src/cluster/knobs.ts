@@ -65,7 +65,7 @@ export function defaultOptions(
   return {
     clusterId: "simulated",
     rack: null,
-    dataFolder: "/data",
+    dataDir: "/data",
     voters: Array.from({ length: nodeCount }, (_, index) => index + firstId),
     topicDefaults: {
       ...STANDARD_TOPIC_CONFIG,

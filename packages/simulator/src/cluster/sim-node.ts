@@ -73,7 +73,7 @@ export class SimNode implements Program {
     const options = { ...defaultOptions(knobs.nodeCount ?? 3, knobs.firstId), ...knobs.broker };
     const initialVoters = new Map(options.voters.map((voter) => [voter, peerAddressOf(voter)]));
     const joins = !initialVoters.has(id);
-    const { directoryId, earlierDirectoryIds } = this.#directoryIds(options.dataFolder);
+    const { directoryId, earlierDirectoryIds } = this.#directoryIds(options.dataDir);
     const incarnation = random.uuid();
     const { timers } = process;
     // Simulated batches are small, so every buffer is reused.
@@ -213,7 +213,7 @@ export class SimNode implements Program {
   #forget(error: ForgottenError): never {
     const { ports, knobs, hooks, trace, restartLater } = this.#init;
     const { process, disk, random } = ports;
-    const { dataFolder: dataDir } = { ...defaultOptions(knobs.nodeCount ?? 3, knobs.firstId), ...knobs.broker };
+    const { dataDir } = { ...defaultOptions(knobs.nodeCount ?? 3, knobs.firstId), ...knobs.broker };
     process.requireAlive();
     renewDirectoryId(disk, dataDir, random, error);
     trace.event(this.id, "forgotten", 0, 0, () => error.message);

@@ -56,14 +56,14 @@ function recover(world: TestCluster, nodeId: NodeId): void {
   const { defer, timers } = scheduler;
   const outcomes: unknown[] = [];
   const incarnation = "f".repeat(32);
-  recoverQuorum({ disk, dataFolder: "/data", nodeId, incarnation, defer, timers }, (error) => outcomes.push(error));
+  recoverQuorum({ disk, dataDir: "/data", nodeId, incarnation, defer, timers }, (error) => outcomes.push(error));
   scheduler.drain();
   expect(outcomes).toEqual([null]);
   machine.rollBackTo({ disk });
 }
 
 function plan(world: TestCluster, nodeId: NodeId): RecoveryPlan {
-  const found = planRecovery({ disk: world.cluster.machine(nodeId).disk, dataFolder: "/data", nodeId });
+  const found = planRecovery({ disk: world.cluster.machine(nodeId).disk, dataDir: "/data", nodeId });
   if ("refusal" in found) throw new Error(found.refusal);
   return found;
 }

@@ -254,7 +254,7 @@ it("the advice for a deleted topic with a lost partition keeps the last records 
   const { remaining } = client.request(rig.node, discardDeletedTopics, {})!;
   expect(remaining).toMatchObject([{ topic: "split", nodeIds: [1, 3] }]);
   const disk = world.cluster.machine(1).disk;
-  expect(planRecovery({ disk, dataFolder: "/data", nodeId: 1 })).toMatchObject({ deleted: ["split-1"] });
+  expect(planRecovery({ disk, dataDir: "/data", nodeId: 1 })).toMatchObject({ deleted: ["split-1"] });
   const atMs = remaining[0]!.deletedMs;
   const restore = `restore --topic split --at ${new Date(atMs).toISOString()} --as split-old --allow-partial`;
   const commands = [{ args: restore.split(" ") }, { args: ["backup", "discard", "split"] }];

@@ -314,7 +314,7 @@ describe("a held feature level", () => {
     const disk = cluster.machine(3).disk.fork(scheduler);
     const { defer, timers } = scheduler;
     const done = vi.fn();
-    recoverQuorum({ disk, dataFolder: "/data", nodeId: 3, incarnation: "f".repeat(32), defer, timers }, done);
+    recoverQuorum({ disk, dataDir: "/data", nodeId: 3, incarnation: "f".repeat(32), defer, timers }, done);
     scheduler.drain();
     expect(done).toHaveBeenCalledWith(null);
     cluster.machine(3).rollBackTo({ disk });

@@ -16,7 +16,7 @@ const RULE = "a metadata quorum cannot be recovered";
 export function recoverFrom(survivors: readonly SimMachine[], random: SeededRandom): void {
   for (const machine of survivors) machine.kill();
   const plans = survivors.map(({ id: nodeId, disk }) => {
-    const plan = planRecovery({ disk, dataFolder: DATA_DIR, nodeId });
+    const plan = planRecovery({ disk, dataDir: DATA_DIR, nodeId });
     if ("refusal" in plan) throw new Violation(RULE, `node ${nodeId}: ${plan.refusal}`);
     return plan.survivor;
   });
@@ -34,7 +34,7 @@ function recover(machine: SimMachine, random: SeededRandom): void {
   const { defer, timers } = scheduler;
   const incarnation = Array.from({ length: 32 }, () => random.below(16).toString(16)).join("");
   const outcomes: (Error | null)[] = [];
-  const options = { disk, dataFolder: DATA_DIR, nodeId: machine.id, incarnation, defer, timers };
+  const options = { disk, dataDir: DATA_DIR, nodeId: machine.id, incarnation, defer, timers };
   recoverQuorum(options, (error) => outcomes.push(error));
   scheduler.drain();
   if (outcomes[0] !== null)

@@ -52,9 +52,10 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
     for (const path of neighbors.values()) locks.push(await lockDirectory(path, RecoveryRejectedError, advice));
     const plan = neighbors.size === 0 ? alone : planOf(directory, meta, [...neighbors.keys()]);
     const sameMachine = neighbors.size === 0 ? {} : { sameMachine: survivorsIn(neighbors) };
-    const own = { clusterId: meta.clusterId, birth: plan.clusterInstanceId, survivor: plan.survivor, ...sameMachine };
+    const { clusterInstanceId, survivor } = plan;
+    const own = { clusterId: meta.clusterId, clusterInstanceId, survivor, ...sameMachine };
     if (flags.json) {
-      output.json({ ...own, clusterInstanceId: own.birth });
+      output.json(own);
       return 0;
     }
     const ranked = rankAmong([own, ...(await Promise.all((flags.compare ?? []).map(readSurvivor)))]);
@@ -82,13 +83,13 @@ export async function recoverMember(argument: string, flags: RecoverFlags, outpu
 /** Omits nodes without usable metadata. Their replicas still count. */
 function survivorsIn(neighbors: Neighbors): Survivor[] {
   return [...neighbors].flatMap(([nodeId, path]) => {
-    const plan = planRecovery({ disk: nodeDisk, dataFolder: path, nodeId });
+    const plan = planRecovery({ disk: nodeDisk, dataDir: path, nodeId });
     return "refusal" in plan ? [] : [plan.survivor];
   });
 }
 
 function planOf(directory: string, { nodeId }: MetaProperties, intactNodes: readonly number[] = []): RecoveryPlan {
-  const plan = planRecovery({ disk: nodeDisk, dataFolder: directory, nodeId }, intactNodes);
+  const plan = planRecovery({ disk: nodeDisk, dataDir: directory, nodeId }, intactNodes);
   if (!("refusal" in plan)) return plan;
   const reasons = {
     soleVoter: `node ${nodeId} is already the only voter of its cluster; start it normally`,
@@ -224,6 +225,6 @@ function compare(
 }
 
 function execute(directory: string, nodeId: number): Promise<void> {
-  const target = { disk: nodeDisk, dataFolder: directory, nodeId, incarnation: nodeRandom.uuid() };
+  const target = { disk: nodeDisk, dataDir: directory, nodeId, incarnation: nodeRandom.uuid() };
   return promisify(recoverQuorum)({ ...target, defer: nodeTimers.defer, timers: nodeTimers });
 }

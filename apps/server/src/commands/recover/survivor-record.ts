@@ -4,8 +4,8 @@ import { type RankedSurvivor, rankSurvivors, type Survivor } from "@chronik/raft
 /** The output of `chronik member recover --json`, used to compare the survivors of a cluster. */
 export interface SurvivorRecord {
   readonly clusterId: string;
-  /** The cluster instance id, or null for clusters that predate it. */
-  readonly birth: string | null;
+  /** Null for clusters that predate it. */
+  readonly clusterInstanceId: string | null;
   readonly survivor: Survivor;
   /** The other nodes that `chronik start --nodes` runs on the same machine. */
   readonly sameMachine?: readonly Survivor[] | undefined;
@@ -33,8 +33,8 @@ export function rankAmong(records: readonly SurvivorRecord[]): readonly RankedSu
   const ids = new Set(records.map(({ survivor }) => survivor.id));
   if (ids.size < records.length)
     throw new UsageError("a node cannot be compared with itself; pass the files of other nodes");
-  for (const { clusterId, birth, survivor } of others) {
-    if (clusterId === own!.clusterId && birth === own!.birth) continue;
+  for (const { clusterId, clusterInstanceId, survivor } of others) {
+    if (clusterId === own!.clusterId && clusterInstanceId === own!.clusterInstanceId) continue;
     throw new UsageError(
       `node ${survivor.id} belongs to another cluster, bootstrapped separately from this ` +
         "node's; they cannot be compared",

@@ -15,7 +15,7 @@ const survivor = z.object({
 /** Schema of a `SurvivorRecord`. */
 export const survivorSchema = z.object({
   clusterId: z.string(),
-  birth: z.nullable(z.string()),
+  clusterInstanceId: z.nullable(z.string()),
   survivor,
   sameMachine: z.optional(z.array(survivor)),
 });

@@ -194,7 +194,7 @@ async function write(directory: string, { metadata }: RebuiltMetadata): Promise<
   nodeDisk.remove(`${directory}/${UNFINISHED}`);
   const target = {
     disk: nodeDisk,
-    dataFolder: directory,
+    dataDir: directory,
     name: UNFINISHED,
     defer: nodeTimers.defer,
     timers: nodeTimers,

@@ -27,7 +27,7 @@ export function stalledDiskSubsystem({ ports, options }: NodeContext, inputs: St
   const reporter = new StallReporter({
     ...shared,
     incarnation: options.incarnation,
-    dataDir: options.dataFolder,
+    dataDir: options.dataDir,
     image: () => metadata.image,
     raft: () => loop.basicStatus(),
     reportLocally: (report) => arbiter?.received(report),

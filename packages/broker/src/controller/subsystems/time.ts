@@ -34,7 +34,7 @@ export interface TimeSubsystem extends Subsystem {
 /** The time by which data expires, and its storage. */
 export function timeSubsystem({ ports, options }: NodeContext, inputs: TimeInputs): TimeSubsystem {
   const { memory, raftLog } = inputs.storage;
-  const file = new AgeFile(ports, options.dataFolder);
+  const file = new AgeFile(ports, options.dataDir);
   const retentionTime = new RetentionTime(inputs.clock, file.entries.get(TIME_KEY) as StoredTime | undefined);
   const save = (syncs: boolean) => {
     file.set(TIME_KEY, retentionTime.toStored());

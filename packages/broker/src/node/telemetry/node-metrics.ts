@@ -88,7 +88,7 @@ export class NodeMetrics implements MetricSource {
       ...storageMetrics({
         wal: () => opened()?.storage.wal,
         stall: () => opened()?.stalledDisks.reporter.stall ?? null,
-        volume: () => volumeOf(ports, options.options.dataFolder),
+        volume: () => volumeOf(ports, options.options.dataDir),
         isLow: () => opened()?.maintenance.dataSpace.isLow || opened()?.maintenance.journalSpace.isLow,
       }),
       ...scrubberMetrics(() => opened()?.maintenance.scrubber),

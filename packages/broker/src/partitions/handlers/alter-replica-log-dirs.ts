@@ -15,7 +15,7 @@ import type { PartitionServices } from "../services.ts";
 export function alterReplicaLogDirsHandler(services: PartitionServices): Handler<typeof alterReplicaLogDirs> {
   return handler(alterReplicaLogDirs, (request, _context, respond) => {
     const errorOf = (path: string, name: string, partition: number): number => {
-      if (path !== services.options.dataFolder) return errorCodes.LOG_DIR_NOT_FOUND;
+      if (path !== services.options.dataDir) return errorCodes.LOG_DIR_NOT_FOUND;
       const topic = topicNamed(services.image(), name);
       const replica = topic && services.replicas.partition(topic.topicId, partition);
       if (replica === undefined) return errorCodes.REPLICA_NOT_AVAILABLE;
