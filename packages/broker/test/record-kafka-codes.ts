@@ -1,29 +1,23 @@
 // Records Apache Kafka's responses under each set of ACLs; see src/security/authorization/testing/generated/README.md.
-import { once } from "node:events";
+
 import { writeFileSync } from "node:fs";
-import { connect, type Socket } from "node:net";
 import {
-  type AnyApi,
   createAcls,
   createTopics,
-  decodeResponse,
   deleteAcls,
   deleteTopics,
   describeAcls,
-  encodeRequest,
   findCoordinator,
   metadata,
-  type RequestInputOf,
-  type ResponseOf,
   saslAuthenticate,
   saslHandshake,
 } from "@chronik/kafka-protocol";
 import type { Acl } from "../src/security/authorization/acls.ts";
 import { OPEN_ID, SECRET_ID } from "../src/security/authorization/testing/case.ts";
 import { aclsFor, outcomeOf, SETTINGS, titledCases } from "../src/security/authorization/testing/kafka-codes.ts";
+import { SocketClient } from "../src/testing/socket-client.ts";
 
 const OUTPUT = new URL("../src/security/authorization/testing/generated/kafka-4.4.0.json", import.meta.url);
-const RESPONSE_MS_MAX = 20_000;
 const ALL_ACLS = {
   resourceTypeFilter: 1,
   resourceNameFilter: null,
@@ -34,36 +28,8 @@ const ALL_ACLS = {
   permissionType: 1,
 };
 
-/** One connection, with one request at a time. */
-class Client {
-  readonly #socket: Socket;
-
-  constructor(port: number) {
-    this.#socket = connect(port, "127.0.0.1");
-  }
-
-  async ask<Api extends AnyApi>(
-    api: Api,
-    body: RequestInputOf<Api>,
-    version: number = api.versionMax,
-  ): Promise<ResponseOf<Api>> {
-    const request = { api, version, correlationId: 1, clientId: "recorder", body: body as never };
-    this.#socket.write(Buffer.concat(encodeRequest(request)));
-    let received = Buffer.alloc(0);
-    while (received.length < 4 || received.length < 4 + received.readInt32BE()) {
-      const [bytes] = await once(this.#socket, "data", { signal: AbortSignal.timeout(RESPONSE_MS_MAX) });
-      received = Buffer.concat([received, bytes]);
-    }
-    return decodeResponse({ api, version, frame: received.subarray(4) }).body as ResponseOf<Api>;
-  }
-
-  close(): void {
-    this.#socket.destroy();
-  }
-}
-
 /** A new broker has no coordinators until a client looks for them. */
-async function findCoordinators(admin: Client): Promise<void> {
+async function findCoordinators(admin: SocketClient): Promise<void> {
   for (const keyType of [0, 1]) {
     for (let isKnown = false; !isKnown;) {
       const { coordinators } = await admin.ask(findCoordinator, { keyType, coordinatorKeys: ["g"] });
@@ -73,7 +39,7 @@ async function findCoordinators(admin: Client): Promise<void> {
 }
 
 /** Ensures that `open` and `secret` are the only non-internal topics, and returns their ids. */
-async function prepareTopics(admin: Client): Promise<ReadonlyMap<string, string>> {
+async function prepareTopics(admin: SocketClient): Promise<ReadonlyMap<string, string>> {
   const wanted = ["open", "secret"];
   const topics = wanted.map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
   for (;;) {
@@ -89,7 +55,7 @@ async function prepareTopics(admin: Client): Promise<ReadonlyMap<string, string>
   }
 }
 
-async function prepareAcls(admin: Client, acls: readonly Acl[]): Promise<void> {
+async function prepareAcls(admin: SocketClient, acls: readonly Acl[]): Promise<void> {
   await admin.ask(deleteAcls, { filters: [ALL_ACLS] });
   const creations = acls.map(({ patternType, ...acl }) => ({ ...acl, resourcePatternType: patternType }));
   const { results } = await admin.ask(createAcls, { creations });
@@ -111,7 +77,7 @@ function translated(value: unknown, texts: ReadonlyMap<unknown, string>): unknow
 const [clientPort, adminPort] = process.argv.slice(2).map(Number);
 if (!clientPort || !adminPort)
   throw new Error("expected a client port and an admin port; see the README beside the recorded file");
-const admin = new Client(adminPort);
+using admin = new SocketClient(adminPort);
 await admin.ask(saslHandshake, { mechanism: "PLAIN" });
 const { errorMessage } = await admin.ask(saslAuthenticate, { authBytes: Buffer.from("\0admin\0admin") });
 if (errorMessage) throw new Error(errorMessage);
@@ -132,13 +98,11 @@ for (const [title, one] of titledCases()) {
       [open, OPEN_ID],
       [secret, SECRET_ID],
     ]);
-    const client = new Client(clientPort);
+    using client = new SocketClient(clientPort);
     const response = await client.ask(one.api, translated(one.request, there) as never, one.version);
-    client.close();
     outcomes[setting] = outcomeOf(translated(response, back));
   }
   lines.push(`${JSON.stringify(title)}: ${JSON.stringify(outcomes)}`);
   console.log(title);
 }
-admin.close();
 writeFileSync(OUTPUT, `{\n${lines.join(",\n")}\n}\n`);

@@ -26,7 +26,6 @@ export { type RegistrySettings, registrySettings } from "./command-config/regist
 export * from "./configs/configs.ts";
 export type { Advice } from "./connection/advice.ts";
 export { Connection, type RequestOptions } from "./connection/connection.ts";
-export { FrameReader } from "./connection/frame-reader.ts";
 export { FreshRead } from "./fresh-read.ts";
 // Consumer groups and share groups.
 export {

@@ -1,10 +1,18 @@
 import { connect, type Socket } from "node:net";
+import { FrameReader } from "@chronik/common/wire";
+import {
+  type AnyApi,
+  decodeResponse,
+  encodeRequest,
+  type RequestInputOf,
+  type ResponseOf,
+} from "@chronik/kafka-protocol";
 
 /** A connection that sends arbitrary bytes and receives whole frames. */
 export class Connection {
   readonly #socket: Socket;
-  #received = Buffer.alloc(0);
-  #listener: ((frame: Buffer | null) => void) | null = null;
+  readonly #frames = new FrameReader();
+  #listener: ((frame: Uint8Array | null) => void) | null = null;
   /** Number of requests in flight. */
   #open = 0;
   isClosed = false;
@@ -21,7 +29,7 @@ export class Connection {
   }
 
   /** Sends a frame. Resolves to the response, to null if the node closes the connection, or to "silent" on timeout. */
-  exchange(frame: Uint8Array, waitMs: number): Promise<Buffer | null | "silent"> {
+  exchange(frame: Uint8Array, waitMs: number): Promise<Uint8Array | null | "silent"> {
     if (this.isClosed) return Promise.resolve(null);
     const response = this.#next(waitMs);
     const length = Buffer.alloc(4);
@@ -29,6 +37,18 @@ export class Connection {
     this.#open++;
     this.#socket.write(Buffer.concat([length, frame]));
     return response;
+  }
+
+  /** Like {@link exchange}, for a well-formed request. */
+  async request<Api extends AnyApi>(
+    api: Api,
+    body: RequestInputOf<Api>,
+    { version, waitMs }: { readonly version: number; readonly waitMs: number },
+  ): Promise<ResponseOf<Api> | null | "silent"> {
+    const chunks = encodeRequest({ api, version, correlationId: 1, clientId: "steady", body: body as never });
+    const frame = await this.exchange(Buffer.concat(chunks).subarray(4), waitMs);
+    if (frame === null || frame === "silent") return frame;
+    return decodeResponse({ api, version, frame }).body as ResponseOf<Api>;
   }
 
   /** Waits for a timed-out request. Returns whether a response arrived or the connection closed within `waitMs`. */
@@ -41,7 +61,7 @@ export class Connection {
     this.#socket.destroy();
   }
 
-  #next(waitMs: number): Promise<Buffer | null | "silent"> {
+  #next(waitMs: number): Promise<Uint8Array | null | "silent"> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => {
         this.#listener = null;
@@ -55,16 +75,13 @@ export class Connection {
   }
 
   #receive(bytes: Buffer): void {
-    this.#received = Buffer.concat([this.#received, bytes]);
-    const end = this.#received.length < 4 ? Number.POSITIVE_INFINITY : 4 + this.#received.readInt32BE(0);
-    if (this.#received.length < end) return;
-    const frame = this.#received.subarray(4, end);
-    this.#received = this.#received.subarray(end);
-    this.#open--;
-    this.#notify(frame);
+    for (const frame of this.#frames.push(bytes)) {
+      this.#open--;
+      this.#notify(frame);
+    }
   }
 
-  #notify(frame: Buffer | null): void {
+  #notify(frame: Uint8Array | null): void {
     const listener = this.#listener;
     this.#listener = null;
     listener?.(frame);

@@ -5,8 +5,8 @@
 import {
   type AnyApi,
   apiVersions,
+  decodeCorrelationId,
   decodeResponse,
-  encodeRequest,
   fetch,
   joinGroup,
   produce,
@@ -19,7 +19,7 @@ import { SeededRandom } from "@chronik/testkit";
 import { Connection } from "./connection.ts";
 import { NodeProcess } from "./node-process.ts";
 import { CORRELATION_ID, writeRequest } from "./request-writer.ts";
-import { SetupClient } from "./send-request.ts";
+import { SetupClient } from "./setup-client.ts";
 import { prepareShareMember } from "./share-members.ts";
 import { SteadyClient } from "./steady-client.ts";
 import { openTransactions } from "./transactions.ts";
@@ -193,10 +193,9 @@ class FuzzRun {
   /** Returns every version of every API that the node advertises. */
   async #targets(): Promise<Target[]> {
     const body = { clientSoftwareName: "fuzz", clientSoftwareVersion: "1", includeOperations: true };
-    const request = encodeRequest({ api: apiVersions, version: 4, correlationId: 1, clientId: null, body });
-    const frame = await this.#connection.exchange(Buffer.concat(request).subarray(4), 10_000);
-    if (!(frame instanceof Buffer)) throw new Error("the node did not respond to ApiVersions");
-    const { apiKeys, operationKeys } = decodeResponse({ api: apiVersions, version: 4, frame }).body;
+    const response = await this.#connection.request(apiVersions, body, { version: 4, waitMs: 10_000 });
+    if (response === null || response === "silent") throw new Error("the node did not respond to ApiVersions");
+    const { apiKeys, operationKeys } = response;
     return [...apiKeys, ...operationKeys].flatMap(({ apiKey }) => {
       const api = allApis.get(apiKey)!;
       const versions = Array.from({ length: api.versionMax - api.versionMin + 1 }, (_, i) => ({
@@ -232,9 +231,9 @@ class FuzzRun {
     this.#connection = new Connection(this.#node.port);
   }
 
-  #check(api: AnyApi, version: number, response: Buffer): void {
+  #check(api: AnyApi, version: number, response: Uint8Array): void {
     this.#responses++;
-    if (response.length < 4 || response.readInt32BE(0) !== CORRELATION_ID)
+    if (response.length < 4 || decodeCorrelationId(response) !== CORRELATION_ID)
       throw new Error("the response has the wrong correlation id");
     this.#known.learn(decodeResponse({ api, version, frame: response }).body);
   }

@@ -10,7 +10,7 @@ import {
   shareGroupHeartbeat,
 } from "@chronik/kafka-protocol";
 import type { Connection } from "./connection.ts";
-import { SETUP_WAIT_MS, type SetupClient } from "./send-request.ts";
+import { SETUP_WAIT_MS, type SetupClient } from "./setup-client.ts";
 import { SHARE_GROUP, SHARE_TOPIC, type ShareMember } from "./values.ts";
 
 const GROUP_RESOURCE = 32;

@@ -10,7 +10,6 @@ import {
   readBatches,
 } from "@chronik/kafka-protocol";
 import { Connection } from "./connection.ts";
-import { sendRequest } from "./send-request.ts";
 import { STEADY_TOPIC as TOPIC } from "./values.ts";
 
 /** Generous, because a busy machine can stall the node for seconds. */
@@ -88,7 +87,7 @@ export class SteadyClient {
   }
 
   async #request<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version: number): Promise<ResponseOf<Api>> {
-    const response = await sendRequest(this.#connection, { api, version, body, waitMs: RESPONSE_MS_MAX });
+    const response = await this.#connection.request(api, body, { version, waitMs: RESPONSE_MS_MAX });
     if (response === null) throw new Error(`another client's connection was closed at ${api.name}`);
     if (response === "silent")
       throw new Error(`another client's ${api.name} got no response within ${RESPONSE_MS_MAX / 1000} s`);

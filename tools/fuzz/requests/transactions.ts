@@ -7,7 +7,7 @@ import {
   produce,
   txnOffsetCommit,
 } from "@chronik/kafka-protocol";
-import { SETUP_WAIT_MS, type SetupClient } from "./send-request.ts";
+import { SETUP_WAIT_MS, type SetupClient } from "./setup-client.ts";
 import { GROUPS, type KnownValues, TOPICS, TRANSACTIONAL_IDS } from "./values.ts";
 
 const TIMEOUT_MS = 60_000;

@@ -1,3 +1,4 @@
+import { FrameReader } from "@chronik/common/wire";
 import type { ClientConnection, SaslProvider } from "../ports.ts";
 
 /** A client connection that records what is written to it. */
@@ -34,14 +35,7 @@ export class RecordingConnection implements ClientConnection {
 
   /** The frames written so far, without their lengths. */
   frames(): Uint8Array[] {
-    const bytes = Uint8Array.from(this.writes.flatMap((write) => [...write]));
-    const frames: Uint8Array[] = [];
-    for (let at = 0; at < bytes.length;) {
-      const end = at + 4 + new DataView(bytes.buffer).getInt32(at);
-      frames.push(bytes.subarray(at + 4, end));
-      at = end;
-    }
-    return frames;
+    return new FrameReader().push(new Uint8Array(Buffer.concat(this.writes)));
   }
 }
 

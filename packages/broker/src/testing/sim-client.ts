@@ -1,7 +1,5 @@
 import {
   type AnyApi,
-  decodeResponse,
-  encodeRequest,
   fetch,
   listOffsets,
   metadata,
@@ -9,7 +7,8 @@ import {
   type RequestInputOf,
   type ResponseOf,
 } from "@chronik/kafka-protocol";
-import type { ClientConnection, ClientSession } from "../ports.ts";
+import type { ClientConnection } from "../ports.ts";
+import { type Pending, SimConnection } from "./sim-connection.ts";
 import type { SimNode } from "./sim-node.ts";
 import { consumeValues, produceBody } from "./text-records.ts";
 
@@ -19,7 +18,6 @@ export { produceBody };
 export class SimClient {
   readonly #sim: SimNode;
   readonly #overrides: Partial<ClientConnection>;
-  #correlationId = 0;
 
   /** @param overrides Additional properties of its connections. */
   constructor(sim: SimNode, overrides: Partial<ClientConnection> = {}) {
@@ -43,33 +41,8 @@ export class SimClient {
     api: Api,
     body: RequestInputOf<Api>,
     options: { version?: number } = {},
-  ): { settled: boolean; response?: ResponseOf<Api> } {
-    const version = options.version ?? api.versionMax;
-    const pending: { settled: boolean; response?: ResponseOf<Api> } = { settled: false };
-    const received: Uint8Array[] = [];
-    const connection: ClientConnection = {
-      listener: "PLAINTEXT",
-      clientHost: "/127.0.0.1",
-      write: (chunks) => {
-        received.push(...chunks.map((chunk) => chunk.slice()));
-        const frame = Uint8Array.from(received.flatMap((chunk) => [...chunk])).subarray(4);
-        pending.response = decodeResponse({ api, version, frame }).body as ResponseOf<Api>;
-        pending.settled = true;
-        return true;
-      },
-      pause: () => {},
-      resume: () => {},
-      close: () => {
-        pending.settled = true;
-      },
-      ...this.#overrides,
-    };
-    const session: ClientSession = this.#sim.node.accept(connection);
-    const correlationId = ++this.#correlationId;
-    for (const chunk of encodeRequest({ api, version, correlationId, clientId: "sim", body: body as never })) {
-      session.data(chunk.slice());
-    }
-    return pending;
+  ): Pending<ResponseOf<Api>> {
+    return new SimConnection(this.#sim, this.#overrides).send(api, body, options.version);
   }
 
   /** Auto-creates the topic and waits until all its partitions have a leader. */

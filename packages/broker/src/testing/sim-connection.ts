@@ -1,60 +1,95 @@
-import {
-  type AnyApi,
-  decodeResponse,
-  encodeRequest,
-  type RequestInputOf,
-  type ResponseOf,
-} from "@chronik/kafka-protocol";
-import type { ClientSession, SaslProvider } from "../ports.ts";
-import { RecordingConnection } from "./recording-connection.ts";
+import { FrameReader, RequestPipeline } from "@chronik/common/wire";
+import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
+import type { ClientConnection, ClientSession } from "../ports.ts";
 import type { SimNode } from "./sim-node.ts";
 
-/** A persistent client connection to a simulated node. */
+/** A request that is settled when its response arrives or its connection closes. */
+export interface Pending<Response> {
+  settled: boolean;
+  response?: Response;
+}
+
+/** A client connection to a simulated node. */
 export class SimConnection {
+  /** Null while it is open. */
+  closeReason: string | null = null;
   readonly #sim: SimNode;
   readonly #session: ClientSession;
-  readonly #connection: RecordingConnection;
-  #sent = 0;
-
-  constructor(sim: SimNode, options: { readonly sasl?: SaslProvider } = {}) {
-    this.#sim = sim;
-    this.#connection = new RecordingConnection(options);
-    this.#session = sim.node.accept(this.#connection);
-  }
-
-  /** Null while it is open. */
-  get closeReason(): string | null {
-    return this.#connection.closeReason;
-  }
-
-  /** Sends a request. Returns a function that gets the response, or undefined until it has arrived. */
-  send<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version: number): () => ResponseOf<Api> | undefined {
-    const index = this.#sent++;
-    const chunks = encodeRequest({ api, version, correlationId: index, clientId: "sim", body: body as never });
+  readonly #frames = new FrameReader();
+  readonly #pipeline = new RequestPipeline("sim", (chunks) => {
     for (const chunk of chunks) this.#session.data(chunk.slice());
-    return () => {
-      const frame = this.#connection.frames()[index];
-      return frame && (decodeResponse({ api, version, frame }).body as ResponseOf<Api>);
-    };
+  });
+  readonly #unsettled = new Set<Pending<unknown>>();
+  /** The callbacks of {@link sendBytes}, whose responses have no correlation id. */
+  readonly #rawCallbacks: ((frame: Uint8Array) => void)[] = [];
+
+  /** @param overrides Replace the properties that the node sees. */
+  constructor(sim: SimNode, overrides: Partial<ClientConnection> = {}) {
+    this.#sim = sim;
+    this.#session = sim.node.accept({
+      listener: "PLAINTEXT",
+      clientHost: "/127.0.0.1",
+      write: (chunks) => {
+        // Tests compare the bytes in a response with a Uint8Array, which does not equal a Buffer.
+        for (const frame of this.#frames.push(Buffer.concat(chunks))) this.#receive(new Uint8Array(frame));
+        return true;
+      },
+      pause: () => {},
+      resume: () => {},
+      close: (reason) => {
+        this.closeReason = reason;
+        for (const pending of this.#unsettled) pending.settled = true;
+      },
+      ...overrides,
+    });
   }
 
+  /** Sends a request without waiting for the response. */
+  send<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version = api.versionMax): Pending<ResponseOf<Api>> {
+    return this.#track((onResponse) => this.#pipeline.send(api, body, version, onResponse));
+  }
+
+  /** Sends a request and waits for the response. */
   ask<Api extends AnyApi>(api: Api, body: RequestInputOf<Api>, version: number): ResponseOf<Api> {
-    const response = this.send(api, body, version);
-    this.#sim.until(() => response() !== undefined);
-    return response()!;
+    return this.await(this.send(api, body, version));
   }
 
-  /** Sends a frame without a header. Returns a function that gets the raw response. */
-  sendBytes(frame: Uint8Array): () => Uint8Array | undefined {
-    const index = this.#sent++;
+  /** Waits for a response. @throws Error if the node closes the connection instead. */
+  await<Response>(pending: Pending<Response>, withinMs?: number): Response {
+    this.#sim.until(() => pending.settled, withinMs);
+    if (pending.response === undefined) throw new Error(`the node closed the connection: ${this.closeReason}`);
+    return pending.response;
+  }
+
+  /** Sends a frame without a header. */
+  sendBytes(frame: Uint8Array): Pending<Uint8Array> {
     const length = new Uint8Array(4);
     new DataView(length.buffer).setInt32(0, frame.byteLength);
-    this.#session.data(length);
-    this.#session.data(frame);
-    return () => this.#connection.frames()[index];
+    return this.#track((onResponse) => {
+      this.#rawCallbacks.push(onResponse);
+      this.#session.data(length);
+      this.#session.data(frame);
+    });
   }
 
   close(): void {
     this.#session.closed();
+  }
+
+  #track<Response>(send: (onResponse: (response: Response) => void) => void): Pending<Response> {
+    const pending: Pending<Response> = { settled: this.closeReason !== null };
+    this.#unsettled.add(pending);
+    send((response) => {
+      this.#unsettled.delete(pending);
+      pending.response = response;
+      pending.settled = true;
+    });
+    return pending;
+  }
+
+  #receive(frame: Uint8Array): void {
+    const onRawResponse = this.#rawCallbacks.shift();
+    if (onRawResponse === undefined) this.#pipeline.receiveFrame(frame);
+    else onRawResponse(frame);
   }
 }

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createSecureContext, createServer as createTlsServer } from "node:tls";
+import { FrameReader } from "@chronik/common/wire";
 import { STORES } from "@chronik/credentials/testing";
 import {
   type AnyApi,
@@ -19,7 +20,6 @@ import { afterEach, describe, expect, it } from "vitest";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { Cluster } from "../cluster.ts";
 import { plain } from "../sasl/plain.ts";
-import { FrameReader } from "./frame-reader.ts";
 
 const pem = (name: string) => readFileSync(`${STORES}${name}`, "utf8");
 /** Its certificate is for localhost. */

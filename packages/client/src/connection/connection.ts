@@ -1,21 +1,11 @@
 import type { Socket } from "node:net";
 import { type Address, formatAddress, nodeClock } from "@chronik/common";
-import {
-  type AnyApi,
-  apiVersions,
-  decodeCorrelationId,
-  decodeResponse,
-  encodeRequest,
-  errorCodes,
-  Reader,
-  type RequestInputOf,
-  type ResponseOf,
-} from "@chronik/kafka-protocol";
+import { RequestPipeline } from "@chronik/common/wire";
+import { type AnyApi, apiVersions, errorCodes, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import { ClientError, ForeignServerError } from "../client-error.ts";
 import type { ClientSettings } from "../client-settings.ts";
 import { authenticate } from "../sasl/authenticate.ts";
 import { type Advice, COMMAND_LINE_ADVICE } from "./advice.ts";
-import { FrameReader } from "./frame-reader.ts";
 import { openSocket } from "./open-socket.ts";
 import { isTlsRecord, tlsFailure } from "./tls-failure.ts";
 
@@ -26,7 +16,6 @@ const VERSIONS_REQUEST = { clientSoftwareName: "chronik", clientSoftwareVersion:
 
 interface PendingRequest {
   readonly sentAtMs: number;
-  readonly onResponse: (frame: Uint8Array) => void;
   readonly fail: (error: ClientError) => void;
 }
 
@@ -49,10 +38,9 @@ export class Connection {
   readonly #address: string;
   readonly #settings: ClientSettings;
   readonly #advice: Advice;
-  readonly #waiting = new Map<number, PendingRequest>();
-  readonly #frames = new FrameReader();
+  readonly #waiting = new Set<PendingRequest>();
+  readonly #pipeline: RequestPipeline;
   #versions: ReadonlyMap<number, { readonly minVersion: number; readonly maxVersion: number }> = new Map();
-  #lastId = 0;
   /** The error that closed the connection. */
   #end: ClientError | null = null;
   #isRetired = false;
@@ -66,6 +54,7 @@ export class Connection {
     this.#address = where;
     this.#settings = settings;
     this.#advice = settings.advice ?? COMMAND_LINE_ADVICE;
+    this.#pipeline = new RequestPipeline(settings.clientId, (chunks) => socket.write(Buffer.concat(chunks)));
     let failure: unknown;
     socket.on("data", (bytes: Buffer) => this.#receive(bytes));
     socket.on("error", (error) => {
@@ -128,7 +117,7 @@ export class Connection {
 
   /** How long the oldest request has waited for its response, or 0 if there is none. */
   get waitingMs(): number {
-    const [oldest] = this.#waiting.values();
+    const [oldest] = this.#waiting;
     return oldest === undefined ? 0 : nodeClock.monotonicMs() - oldest.sentAtMs;
   }
 
@@ -166,36 +155,33 @@ export class Connection {
     body: RequestInputOf<Api>,
     { version, timeoutMs }: { version: number; timeoutMs: number },
   ): Promise<ResponseOf<Api>> {
-    const correlationId = ++this.#lastId;
-    const request = { api, version, correlationId, clientId: this.#settings.clientId, body: body as never };
     return new Promise((resolve, reject) => {
       if (this.#end !== null) return reject(this.#failureOf(api, this.#end));
+      // This comes first, so that a body that cannot be encoded leaves no timer behind.
+      this.#pipeline.send(api, body, version, (response) => {
+        settle();
+        this.#hasResponded = this.#hasBegun;
+        resolve(response);
+      });
       const timer = setTimeout(() => {
         const message = `${this.#address} did not respond to ${api.name} within ${timeoutMs / 1000} s`;
         const error = new ClientError("TIMED_OUT", message);
         reject(error);
         this.fail(error);
       }, timeoutMs);
-      const settle = () => {
-        clearTimeout(timer);
-        this.#waiting.delete(correlationId);
-        if (this.#isRetired && this.#waiting.size === 0) this.close();
-      };
-      this.#waiting.set(correlationId, {
+      const pending: PendingRequest = {
         sentAtMs: nodeClock.monotonicMs(),
-        onResponse: (frame) => {
-          // Decode before settling, so that a decoding error fails this request along with the others.
-          const { body: response } = decodeResponse({ api, version: responseVersion(api, version, frame), frame });
-          settle();
-          this.#hasResponded = this.#hasBegun;
-          resolve(response as ResponseOf<Api>);
-        },
         fail: (error) => {
           settle();
           reject(this.#failureOf(api, error));
         },
-      });
-      this.#socket.write(Buffer.concat(encodeRequest(request)));
+      };
+      const settle = () => {
+        clearTimeout(timer);
+        this.#waiting.delete(pending);
+        if (this.#isRetired && this.#waiting.size === 0) this.close();
+      };
+      this.#waiting.add(pending);
     });
   }
 
@@ -212,7 +198,7 @@ export class Connection {
       return this.fail(new ClientError("REFUSED", message));
     }
     try {
-      for (const frame of this.#frames.push(bytes)) this.#waiting.get(decodeCorrelationId(frame))?.onResponse(frame);
+      this.#pipeline.receive(bytes);
     } catch (error) {
       const message = `${this.#address} sent an invalid Kafka response: ${(error as Error).message}`;
       this.fail(new ForeignServerError("REFUSED", message, { cause: error }));
@@ -241,15 +227,7 @@ export class Connection {
     if (this.#end !== null) return;
     this.#end = why;
     this.#socket.destroy();
-    for (const { fail } of [...this.#waiting.values()]) fail(why);
+    for (const { fail } of [...this.#waiting]) fail(why);
     this.onClose(why);
   }
-}
-
-/** A broker that does not know the requested version of ApiVersions responds in version 0 (KIP-511). */
-function responseVersion(api: AnyApi, requested: number, frame: Uint8Array): number {
-  if (api.key !== apiVersions.key) return requested;
-  const reader = new Reader(frame);
-  reader.int32(); // Correlation id.
-  return reader.int16() === errorCodes.UNSUPPORTED_VERSION ? 0 : requested;
 }

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import type { Address } from "@chronik/common";
+import { FrameReader } from "@chronik/common/wire";
 import {
   type AnyApi,
   apis,
@@ -16,7 +17,6 @@ import {
 import { onTestFinished } from "vitest";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { Cluster } from "../cluster.ts";
-import { FrameReader } from "../connection/frame-reader.ts";
 
 /** Returns the body of a response, or null to send none. */
 type Handler = (request: never) => object | null;

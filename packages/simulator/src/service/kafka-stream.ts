@@ -1,4 +1,4 @@
-import { FrameReader } from "@chronik/client";
+import { FrameReader } from "@chronik/common/wire";
 import {
   addOffsetsToTxn,
   addPartitionsToTxn,

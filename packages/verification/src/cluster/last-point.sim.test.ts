@@ -1,10 +1,11 @@
 /** @module-tag long */
 
 import { Bucket, backupScope, describeTopic, planRestore } from "@chronik/backup";
+import type { ProduceResponse } from "@chronik/kafka-protocol";
 import { errorCodes, produce } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { BackedUpCluster } from "./testing/backed-up-cluster.ts";
-import { type PendingResponse, produceBody } from "./testing/test-client.ts";
+import { type Pending, produceBody } from "./testing/test-client.ts";
 import { TestProducer } from "./testing/test-producer.ts";
 
 const TOPIC = "orders";
@@ -32,7 +33,7 @@ function stop(timesMs: Record<number, number>, { acks = -1, replicas = [1, 2, 3]
   const errors = failuresOf(rig);
   const stopped = Object.keys(timesMs).map(Number);
   for (const node of stopped) queue.after(100 + timesMs[node]!, () => cluster.machine(node).terminate());
-  const sent: PendingResponse<typeof produce>[] = [];
+  const sent: Pending<ProduceResponse>[] = [];
   while (stopped.some((node) => cluster.machine(node).isUp)) {
     for (const node of cluster.readyNodes)
       sent.push(client.send(node, produce, produceBody(TOPIC, ["x"], { acks }), { version: 9 }));

@@ -1,17 +1,10 @@
 import type { BrokerNode, ClientConnection } from "@chronik/broker";
-import {
-  type AnyApi,
-  decodeResponse,
-  encodeRequest,
-  type RequestInputOf,
-  type ResponseOf,
-} from "@chronik/kafka-protocol";
+import { RequestPipeline } from "@chronik/common/wire";
+import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
 import { ControlError } from "./control-error.ts";
 
 /** Identifies in-process requests. Network clients always have an address. */
 export const IN_PROCESS_HOST = "";
-
-const LENGTH_BYTES = 4;
 
 export interface LocalRequest<Api extends AnyApi> {
   readonly api: Api;
@@ -32,7 +25,7 @@ export function sendLocalRequest<Api extends AnyApi>(
 ): Promise<ResponseOf<Api>> {
   return new Promise((resolve, reject) => {
     if (signal.aborted) return reject(signal.reason);
-    const received: Uint8Array[] = [];
+    const pipeline = new RequestPipeline(null, (chunks) => session.data(Buffer.concat(chunks)));
     const connection: ClientConnection = {
       zeroCopy: true,
       listener,
@@ -40,12 +33,7 @@ export function sendLocalRequest<Api extends AnyApi>(
       isOwn: true,
       write(chunks) {
         // Copy the chunks, because the node may reuse their memory.
-        for (const chunk of chunks) received.push(chunk.slice());
-        const response = Buffer.concat(received);
-        if (response.length < LENGTH_BYTES || response.length < LENGTH_BYTES + response.readInt32BE(0)) return true;
-        end(() =>
-          resolve(decodeResponse({ api, version, frame: response.subarray(LENGTH_BYTES) }).body as ResponseOf<Api>),
-        );
+        pipeline.receive(Buffer.concat(chunks));
         return true;
       },
       pause() {},
@@ -55,8 +43,7 @@ export function sendLocalRequest<Api extends AnyApi>(
     const session = broker.accept(connection);
     const abort = () => end(() => reject(signal.reason));
     signal.addEventListener("abort", abort, { once: true });
-    const request = { api, version, correlationId: 1, clientId: null, body: body as never };
-    session.data(Buffer.concat(encodeRequest(request)));
+    pipeline.send(api, body, version, (response) => end(() => resolve(response)));
 
     function end(settle: () => void): void {
       signal.removeEventListener("abort", abort);

@@ -47,9 +47,9 @@ describe("a producer with a quota", () => {
     expect(throttleTimeMs).toBeGreaterThan(500);
     const next = client.send(metadata, { topics: [] }, 9);
     sim.advance(throttleTimeMs - 100);
-    expect(next()).toBeUndefined();
+    expect(next.response).toBeUndefined();
     sim.advance(200);
-    expect(next()).toBeDefined();
+    expect(next.response).toBeDefined();
   });
 
   it("is no longer throttled when its connection closes or its quota is removed", () => {

@@ -92,9 +92,9 @@ describe("an unauthenticated client", () => {
 
   it("is disconnected for any other request before a handler sees it", () => {
     const guest = new Guest(sim, { sasl: names() });
-    const response = guest.send(metadata, { topics: null }, 9);
+    const pending = guest.send(metadata, { topics: null }, 9);
     sim.advance(1000);
-    expect([response(), origin]).toEqual([undefined, null]);
+    expect([pending.response, origin]).toEqual([undefined, null]);
     expect(guest.closeReason).toMatch(/^the client sent Metadata before authenticating: set security.protocol/);
   });
 
@@ -109,8 +109,11 @@ describe("an unauthenticated client", () => {
     const guest = new Guest(sim, { sasl: names() });
     guest.handshake("NAME", 0);
     const responses = ["slowly", "alice"].map((name) => guest.sendBytes(text.encode(name)));
-    sim.until(() => responses[1]!() !== undefined);
-    expect(responses.map((response) => new TextDecoder().decode(response()))).toEqual(["hello slowly", "hello alice"]);
+    sim.until(() => responses[1]!.settled);
+    expect(responses.map(({ response }) => new TextDecoder().decode(response))).toEqual([
+      "hello slowly",
+      "hello alice",
+    ]);
     guest.ask(listGroups, {}, 4);
     expect(origin?.principal).toBe("User:alice");
   });
@@ -118,15 +121,15 @@ describe("an unauthenticated client", () => {
   it("gets a delayed failure response and is then disconnected, with one logged reason", () => {
     const guest = new Guest(sim, { sasl: names({ failureDelayMs: 300 }) });
     guest.handshake();
-    const response = guest.send(saslAuthenticate, { authBytes: text.encode("mallory") }, 2);
+    const pending = guest.send(saslAuthenticate, { authBytes: text.encode("mallory") }, 2);
     const next = guest.send(saslAuthenticate, { authBytes: text.encode("alice") }, 2);
     sim.advance(299);
-    expect([response(), guest.closeReason]).toEqual([undefined, null]);
+    expect([pending.response, guest.closeReason]).toEqual([undefined, null]);
     sim.advance(2);
-    expect(response()).toMatchObject({ errorCode: errorCodes.SASL_AUTHENTICATION_FAILED, errorMessage: "no" });
+    expect(pending.response).toMatchObject({ errorCode: errorCodes.SASL_AUTHENTICATION_FAILED, errorMessage: "no" });
     expect(guest.closeReason).toBe('authentication with NAME failed: user "mallory": wrong password');
     sim.advance(1000);
-    expect(next()).toBeUndefined();
+    expect(next.response).toBeUndefined();
   });
 
   it("is logged as failed even if it disconnects before the response", () => {
@@ -141,18 +144,18 @@ describe("an unauthenticated client", () => {
     const guest = new Guest(sim, { sasl: names() });
     guest.handshake();
     expect(guest.say("late").errorCode).toBe(errorCodes.NONE);
-    const response = guest.send(metadata, { topics: null }, 9);
+    const pending = guest.send(metadata, { topics: null }, 9);
     sim.advance(1000);
-    expect(response()).toMatchObject({ topics: [] });
+    expect(pending.response).toMatchObject({ topics: [] });
     expect(guest.closeReason).toBe("authentication with NAME failed: the token has expired");
   });
 
   it("is disconnected without a response after a server-side failure, so that it retries", () => {
     const guest = new Guest(sim, { sasl: names() });
     guest.handshake();
-    const response = guest.send(saslAuthenticate, { authBytes: text.encode("unknown") }, 2);
+    const pending = guest.send(saslAuthenticate, { authBytes: text.encode("unknown") }, 2);
     sim.until(() => guest.closeReason !== null);
-    expect(response()).toBeUndefined();
+    expect(pending.response).toBeUndefined();
   });
 
   it("receives the enabled mechanisms if it requests another one", () => {

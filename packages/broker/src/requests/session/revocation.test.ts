@@ -17,7 +17,7 @@ import { deletionCount, type ScramMechanism, scramChanges, scramUsers } from "..
 import { decodeSnapshot, encodeSnapshot } from "../../metadata/snapshot-codec.ts";
 import { assemblyOf } from "../../node/broker-node.ts";
 import type { SaslProvider } from "../../ports.ts";
-import { SimConnection } from "../../testing/sim-connection.ts";
+import { type Pending, SimConnection } from "../../testing/sim-connection.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 
 const SHA_256 = "SCRAM-SHA-256";
@@ -131,49 +131,49 @@ it("responds to a client that changes its own password, and then serves it no mo
   const connection = connect("alice");
   const salted = { salt: Uint8Array.of(9), saltedPassword: Uint8Array.of(9), iterations: 4096 };
   const request = { deletions: [], upsertions: [{ name: "alice", mechanism: 1, ...salted }] };
-  let later: (() => unknown) | undefined;
+  let later: Pending<unknown> | undefined;
   const stop = metadata().onChange(() => {
     later ??= connection.send(apiVersions, {}, 0);
   });
   expect(connection.ask(alterUserScramCredentials, request, 0).results).toMatchObject([{ errorCode: 0 }]);
   stop();
-  expect([connection.closeReason, later!()]).toEqual([
+  expect([connection.closeReason, later!.response]).toEqual([
     "the SCRAM-SHA-256 password of User:alice was changed",
     undefined,
   ]);
 });
 
 /** Sends a fetch that waits for a minute. */
-function waitingFetch(connection: SimConnection): () => unknown {
+function waitingFetch(connection: SimConnection): Pending<unknown> {
   const topics = [{ name: "orders", numPartitions: 1, replicationFactor: 1 }];
   connect("bob").ask(createTopics, { topics, timeoutMs: 1000 }, 4);
   sim.advance(1000);
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
-  const response = connection.send(
+  const pending = connection.send(
     fetch,
     { maxWaitMs: 60_000, minBytes: 1, topics: [{ topic: "orders", partitions }] },
     4,
   );
   sim.advance(100);
-  expect([response(), connection.closeReason]).toEqual([undefined, null]);
-  return response;
+  expect([pending.response, connection.closeReason]).toEqual([undefined, null]);
+  return pending;
 }
 
 it("does not wait for the response to a fetch", () => {
   const connection = connect("alice");
-  const response = waitingFetch(connection);
+  const pending = waitingFetch(connection);
   commit(setPassword("alice", SHA_256, 2));
-  expect([response(), connection.closeReason]).toEqual([undefined, expect.stringContaining("was changed")]);
+  expect([pending.response, connection.closeReason]).toEqual([undefined, expect.stringContaining("was changed")]);
 });
 
 it("ends a token's sessions at an expiry that was moved forward, also for a fetch that waits", () => {
   const [idle, fetching] = [connect("token"), connect("token")];
-  const response = waitingFetch(fetching);
+  const pending = waitingFetch(fetching);
   commit([renewToken("token", START_MS + sim.scheduler.nowMs() + 1000)]);
   expect(idle.ask(apiVersions, {}, 0).errorCode).toBe(errorCodes.NONE);
   sim.advance(61_000);
   idle.send(apiVersions, {}, 0);
-  expect(response()).toBeUndefined();
+  expect(pending.response).toBeUndefined();
   for (const { closeReason } of [idle, fetching]) expect(closeReason).toContain("has expired");
 });
 

@@ -186,7 +186,7 @@ describe("delivery", () => {
 
   it("acquires nothing for a response that the quota withholds", () => {
     const { rig, a, b } = setUp([100, 100]);
-    const entity = [{ entityType: "client-id", entityName: "member" }];
+    const entity = [{ entityType: "client-id", entityName: "sim" }];
     const setQuota = (remove: boolean) =>
       rig.client.ask(kafka.alterClientQuotas, {
         entries: [{ entity, ops: [{ key: "consumer_byte_rate", value: 100, remove }] }],

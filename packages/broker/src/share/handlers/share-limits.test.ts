@@ -1,5 +1,6 @@
 import * as kafka from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
+import { SimConnection } from "../../testing/sim-connection.ts";
 import { ShareRig } from "./testing/share-rig.ts";
 
 const { INVALID_REQUEST, NONE } = kafka.errorCodes;
@@ -43,11 +44,7 @@ it.each<[string, kafka.AnyApi, () => object]>([
   ["offsets to alter", kafka.alterShareGroupOffsets, () => ({ topics: [{ partitions: many(100_000, {}) }] })],
   ["offsets to delete", kafka.deleteShareGroupOffsets, () => ({ topics: many(100_001, {}) })],
 ])("closes the connection instead of decoding too many %s", (_, api, body) => {
-  const reasons: string[] = [];
-  const ignored = { write: () => true, pause: () => {}, resume: () => {} };
-  const close = (reason: string) => void reasons.push(reason);
-  const session = rig.sim.node.accept({ listener: "PLAINTEXT", clientHost: "/127.0.0.1", ...ignored, close });
-  const header = { api, version: api.versionMax, correlationId: 1, clientId: "client" };
-  session.data(Buffer.concat(kafka.encodeRequest({ ...header, body: body() as never })));
-  expect(reasons).toEqual([expect.stringMatching(/more than \d+ array elements/)]);
+  const connection = new SimConnection(rig.sim);
+  connection.send(api, body() as never);
+  expect(connection.closeReason).toMatch(/more than \d+ array elements/);
 });

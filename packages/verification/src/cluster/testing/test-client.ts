@@ -1,7 +1,6 @@
+import { RequestPipeline } from "@chronik/common/wire";
 import {
   type AnyApi,
-  decodeResponse,
-  encodeRequest,
   fetch,
   listOffsets,
   metadata,
@@ -11,16 +10,11 @@ import {
 } from "@chronik/kafka-protocol";
 import { hostOf, KAFKA_PORT, UNGUARDED } from "@chronik/simulator/internal";
 import type { ByteStream, Sockets } from "@chronik/transport-tcp";
+import type { Pending } from "../../../../broker/src/testing/sim-connection.ts";
 import { consumeValues, type ProducerIdentity, produceBody } from "../../../../broker/src/testing/text-records.ts";
 import type { TestCluster } from "./test-cluster.ts";
 
-export { produceBody };
-
-/** A pending request. It is settled when the response arrives or the connection closes. */
-export interface PendingResponse<Api extends AnyApi> {
-  settled: boolean;
-  response?: ResponseOf<Api>;
-}
+export { type Pending, produceBody };
 
 interface RequestOptions {
   readonly version?: number;
@@ -32,7 +26,6 @@ interface RequestOptions {
 export class TestClient {
   readonly #world: TestCluster;
   readonly #sockets: Sockets;
-  #correlationId = 0;
 
   constructor(world: TestCluster) {
     this.#world = world;
@@ -57,47 +50,27 @@ export class TestClient {
     api: Api,
     body: RequestInputOf<Api>,
     options: RequestOptions = {},
-  ): PendingResponse<Api> {
-    const version = options.version ?? api.versionMax;
-    const pending: PendingResponse<Api> = { settled: false };
-    const stream: ByteStream = this.#sockets.connect({ host: hostOf(node), port: KAFKA_PORT });
-    let received = new Uint8Array(0);
-    stream.attach({
-      connected: () => {},
-      data: (bytes) => {
-        received = joined(received, bytes);
-        const frame = completeFrame(received);
-        if (frame === null) return;
-        pending.response = decodeResponse({ api, version, frame }).body as ResponseOf<Api>;
-        pending.settled = true;
-        if (!options.keepsConnection) stream.destroy();
-      },
-      ended: () => stream.destroy(),
-      failed: () => {},
-      closed: () => {
-        pending.settled = true;
-      },
+  ): Pending<ResponseOf<Api>> {
+    const pending: Pending<ResponseOf<Api>> = { settled: false };
+    const { stream, pipeline } = this.#open(node, () => {
+      pending.settled = true;
     });
-    const correlationId = ++this.#correlationId;
-    const chunks = encodeRequest({ api, version, correlationId, clientId: "test", body: body as never });
-    stream.write(chunks, () => {});
+    pipeline.send(api, body, options.version ?? api.versionMax, (response) => {
+      pending.response = response;
+      pending.settled = true;
+      if (!options.keepsConnection) stream.destroy();
+    });
     return pending;
   }
 
   /** Returns a function that sends requests on one connection, as a fetch session requires. */
   connect<Api extends AnyApi>(node: number, api: Api, version: number): (body: RequestInputOf<Api>) => ResponseOf<Api> {
-    const stream: ByteStream = this.#sockets.connect({ host: hostOf(node), port: KAFKA_PORT });
-    let received = new Uint8Array(0);
-    const data = (bytes: Uint8Array) => {
-      received = joined(received, bytes);
-    };
-    stream.attach({ connected: () => {}, data, ended: () => stream.destroy(), failed: () => {}, closed: () => {} });
+    const { pipeline } = this.#open(node, () => {});
     return (body) => {
-      received = new Uint8Array(0);
-      const correlationId = ++this.#correlationId;
-      stream.write(encodeRequest({ api, version, correlationId, clientId: "test", body: body as never }), () => {});
-      this.#world.until(() => completeFrame(received) !== null);
-      return decodeResponse({ api, version, frame: completeFrame(received)! }).body as ResponseOf<Api>;
+      const responses: ResponseOf<Api>[] = [];
+      pipeline.send(api, body, version, (response) => responses.push(response));
+      this.#world.until(() => responses.length > 0);
+      return responses[0]!;
     };
   }
 
@@ -149,18 +122,18 @@ export class TestClient {
       ?.partitions[0];
     return partition?.errorCode === 0 ? partition.offset : undefined;
   }
-}
 
-function joined(one: Uint8Array, other: Uint8Array): Uint8Array<ArrayBuffer> {
-  const both = new Uint8Array(one.length + other.length);
-  both.set(one);
-  both.set(other, one.length);
-  return both;
-}
-
-/** Returns the first frame without its length prefix, or null if it is incomplete. */
-function completeFrame(bytes: Uint8Array): Uint8Array | null {
-  if (bytes.length < 4) return null;
-  const end = 4 + new DataView(bytes.buffer, bytes.byteOffset).getInt32(0);
-  return bytes.length < end ? null : bytes.subarray(4, end);
+  #open(node: number, closed: () => void): { stream: ByteStream; pipeline: RequestPipeline } {
+    const stream = this.#sockets.connect({ host: hostOf(node), port: KAFKA_PORT });
+    const pipeline = new RequestPipeline("test", (chunks) => stream.write(chunks, () => {}));
+    stream.attach({
+      connected: () => {},
+      // Copied, because the stream may reuse its buffer.
+      data: (bytes) => pipeline.receive(new Uint8Array(bytes)),
+      ended: () => stream.destroy(),
+      failed: () => {},
+      closed,
+    });
+    return { stream, pipeline };
+  }
 }

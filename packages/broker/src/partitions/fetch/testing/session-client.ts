@@ -58,11 +58,11 @@ export class SessionClient {
 
   /** Sends a fetch. The returned function waits for the response, applies it and returns it. */
   begin(options: Partial<FetchRequestInput> = {}): () => FetchResponse {
-    const response = this.#connection.send(fetch, this.#request(options), this.#version);
+    const pending = this.#connection.send(fetch, this.#request(options), this.#version);
     return () => {
-      this.#sim.until(() => response() !== undefined);
-      this.#apply(response()!);
-      return response()!;
+      const response = this.#connection.await(pending);
+      this.#apply(response);
+      return response;
     };
   }
 

@@ -1,0 +1,2 @@
+export { FrameReader } from "./frame-reader.ts";
+export { RequestPipeline } from "./request-pipeline.ts";
