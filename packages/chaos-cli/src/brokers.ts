@@ -29,7 +29,7 @@ const DENIED_RESOURCES: Readonly<Record<number, string>> = {
 };
 
 /** Sends requests to chosen brokers, without retries or cached metadata, which would hide the state under test. */
-export class Brokers {
+export class Brokers implements Disposable {
   readonly #access: ClusterAccess;
   readonly #servers: readonly Address[];
   readonly #connections = new Map<string, Promise<Connection>>();
@@ -111,6 +111,10 @@ export class Brokers {
     this.#closed.abort();
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   /** A connection that is still being opened outlives a request's timeout, so that a slow handshake can finish. */
   async #connectionTo(broker: Address): Promise<Connection> {
     const key = formatAddress(broker);
@@ -127,6 +131,11 @@ export class Brokers {
     opening.catch(() => this.#connections.delete(key));
     return opening;
   }
+}
+
+/** Returns a client for requests to this broker alone, with the credentials of its address. */
+export function clientOf({ host, port, security }: Address): Brokers {
+  return new Brokers({ bootstrapServers: [formatAddress({ host, port })], security });
 }
 
 /** Opens an authenticated connection, which the signal closes. */

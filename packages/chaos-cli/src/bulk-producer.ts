@@ -1,7 +1,7 @@
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { FrameReader } from "@chronik/common/wire";
 import { encodeProduceRequest, readBaseOffset } from "./produce.ts";
-import { readFrame } from "./wire.ts";
 
 /** Enough in-flight requests that the leader never waits for the next one. */
 const IN_FLIGHT = 5;
@@ -53,7 +53,7 @@ export class BulkProducer {
   /** Produces until stopped. @throws Error if the connection breaks or a request is rejected. */
   #produce(socket: Socket): Promise<void> {
     const ended = new Promise<void>((resolve, reject) => {
-      let received = Buffer.alloc(0);
+      const frames = new FrameReader();
       let inFlight = 0;
       const send = () => {
         for (; inFlight < IN_FLIGHT && !this.#stopping; inFlight++) socket.write(this.#request);
@@ -63,10 +63,8 @@ export class BulkProducer {
       socket.on("error", reject);
       socket.on("close", () => reject(new Error("the connection was closed")));
       socket.on("data", (chunk: Buffer) => {
-        received = Buffer.concat([received, chunk]);
         try {
-          for (let frame = readFrame(received); frame !== undefined; frame = readFrame(received)) {
-            received = received.subarray(4 + frame.length);
+          for (const frame of frames.push(chunk)) {
             readBaseOffset(frame);
             this.ackedBytes += this.#options.valueBytes;
             inFlight--;

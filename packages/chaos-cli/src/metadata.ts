@@ -1,7 +1,6 @@
-import { metadata } from "@chronik/kafka-protocol";
 import type { Address } from "./address.ts";
+import { clientOf } from "./brokers.ts";
 import { type PartitionMetadata, toPartitionMetadata } from "./partition-metadata.ts";
-import { decodeResponse, encodeRequest, sendRequest } from "./wire.ts";
 
 /** One broker's view of a topic. */
 export interface TopicMetadata {
@@ -17,14 +16,6 @@ export interface ClusterMetadata {
   readonly controllerId: number;
 }
 
-/** A Metadata response: the cluster and the requested topics. */
-export interface MetadataResponse extends ClusterMetadata {
-  readonly topics: readonly TopicMetadata[];
-}
-
-/** Version 7 is the first with leader epochs (KIP-320). */
-const METADATA = { api: metadata, version: 7 };
-
 /**
  * Fetches one topic's metadata from one broker. Uses the protocol directly, because KafkaJS does not expose leader
  * epochs, and caching or retries would hide the state under test.
@@ -35,10 +26,10 @@ export async function fetchTopicMetadata(
   broker: Address,
   options: { readonly topic: string; readonly timeoutMs: number },
 ): Promise<TopicMetadata> {
-  const { topics } = await fetchMetadata(broker, [options.topic], options.timeoutMs);
-  const [topic] = topics;
+  using client = clientOf(broker);
+  const [topic] = (await client.metadata([options.topic], broker, options.timeoutMs)).topics;
   if (topic === undefined) throw new Error("the response contains no topic");
-  return topic;
+  return { errorCode: topic.errorCode, partitions: toPartitionMetadata(topic.partitions) };
 }
 
 /**
@@ -50,25 +41,7 @@ export async function fetchClusterMetadata(
   broker: Address,
   options: { readonly timeoutMs: number },
 ): Promise<ClusterMetadata> {
-  const { brokerIds, controllerId } = await fetchMetadata(broker, [], options.timeoutMs);
-  return { brokerIds, controllerId };
-}
-
-async function fetchMetadata(broker: Address, topics: readonly string[], timeoutMs: number): Promise<MetadataResponse> {
-  return decodeMetadataResponse(await sendRequest(broker, encodeMetadataRequest(topics), timeoutMs));
-}
-
-/** Encodes a length-prefixed request that does not create topics. An empty list requests no topics. */
-export function encodeMetadataRequest(topics: readonly string[]): Buffer {
-  return encodeRequest(METADATA, { topics: topics.map((name) => ({ name })), allowAutoTopicCreation: false });
-}
-
-/** Decodes a response without its length prefix. @throws Error if it is truncated or has the wrong correlation id. */
-export function decodeMetadataResponse(bytes: Buffer): MetadataResponse {
-  const { brokers, controllerId, topics } = decodeResponse(METADATA, bytes);
-  return {
-    brokerIds: brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b),
-    controllerId,
-    topics: topics.map(({ errorCode, partitions }) => ({ errorCode, partitions: toPartitionMetadata(partitions) })),
-  };
+  using client = clientOf(broker);
+  const { brokers, controllerId } = await client.metadata([], broker, options.timeoutMs);
+  return { brokerIds: brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b), controllerId };
 }

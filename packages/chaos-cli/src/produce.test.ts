@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
 import { encodeProduceRequest, readBaseOffset } from "./produce.ts";
-import { readFrame } from "./wire.ts";
 
 it("a request contains one batch with one record of the requested size", () => {
   const request = encodeProduceRequest("t", 1000);
@@ -12,18 +11,16 @@ it("a request contains one batch with one record of the requested size", () => {
   expect(batch.length).toBe(61 + 2 + 5 + 2 + 1000);
 });
 
-/** A length-prefixed Produce v7 response for partition 0 of topic "t", with base offset 7. */
+/** A Produce v7 response for partition 0 of topic "t", with base offset 7. */
 function response(errorCode: string): Buffer {
   const partition = `00000000 ${errorCode} 0000000000000007 ffffffffffffffff 0000000000000000`;
-  return Buffer.from(`00000031 00000001 00000001 000174 00000001 ${partition} 00000000`.replaceAll(" ", ""), "hex");
+  return Buffer.from(`00000001 00000001 000174 00000001 ${partition} 00000000`.replaceAll(" ", ""), "hex");
 }
 
-it("responses are read one at a time, as soon as they are complete", () => {
-  const whole = response("0000");
-  expect(readFrame(whole.subarray(0, whole.length - 1))).toBeUndefined();
-  expect(readBaseOffset(readFrame(Buffer.concat([whole, whole]))!)).toBe(7);
+it("reads the base offset of a response", () => {
+  expect(readBaseOffset(response("0000"))).toBe(7);
 });
 
 it("a rejected batch is an error", () => {
-  expect(() => readBaseOffset(readFrame(response("0006"))!)).toThrow("error 6 for a produce request");
+  expect(() => readBaseOffset(response("0006"))).toThrow("error 6 for a produce request");
 });

@@ -1,4 +1,4 @@
-import { encodeBatch, produce } from "@chronik/kafka-protocol";
+import { encodeBatch, produce, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import { decodeResponse, encodeRequest } from "./wire.ts";
 
 export const PRODUCE = { api: produce, version: 7 };
@@ -12,21 +12,30 @@ export interface ProduceOptions {
   readonly recordCount?: number;
 }
 
-/** Encodes a length-prefixed Produce request with acks=all, whose records have `valueBytes` filler bytes each. */
-export function encodeProduceRequest(
+/** Returns the body of a Produce request with acks=all, whose records have `valueBytes` filler bytes each. */
+export function produceRequestOf(
   topic: string,
   valueBytes: number,
   { partitions = [0], recordCount = 1 }: ProduceOptions = {},
-): Buffer {
+): RequestInputOf<typeof produce> {
   const record = { timestamp: Date.now(), key: null, value: Buffer.alloc(valueBytes, "chronik ") };
   const records = encodeBatch({ records: Array.from({ length: recordCount }, () => record) });
   const topicData = [{ name: topic, partitionData: partitions.map((index) => ({ index, records })) }];
-  return encodeRequest(PRODUCE, { transactionalId: null, acks: ACKS_ALL, timeoutMs: TIMEOUT_MS, topicData });
+  return { transactionalId: null, acks: ACKS_ALL, timeoutMs: TIMEOUT_MS, topicData };
 }
 
-/** Returns the base offset of the first partition in a Produce response. @throws Error if its batch was rejected. */
-export function readBaseOffset(frame: Buffer): number {
-  const { errorCode, baseOffset } = decodeResponse(PRODUCE, frame).responses[0]!.partitionResponses[0]!;
+export function encodeProduceRequest(...request: Parameters<typeof produceRequestOf>): Buffer {
+  return encodeRequest(PRODUCE, produceRequestOf(...request));
+}
+
+/** Returns the base offset of the first partition. @throws Error if its batch was rejected. */
+export function baseOffsetOf({ responses }: ResponseOf<typeof produce>): number {
+  const { errorCode, baseOffset } = responses[0]!.partitionResponses[0]!;
   if (errorCode !== 0) throw new Error(`error ${errorCode} for a produce request`);
   return baseOffset;
+}
+
+/** Like {@link baseOffsetOf}, for the response to {@link encodeProduceRequest} without its length prefix. */
+export function readBaseOffset(frame: Uint8Array): number {
+  return baseOffsetOf(decodeResponse(PRODUCE, frame));
 }

@@ -1,11 +1,6 @@
 import type { BrokerNode, ClientSession } from "@chronik/broker";
-import {
-  type AnyApi,
-  decodeResponse,
-  encodeRequest,
-  type RequestInputOf,
-  type ResponseOf,
-} from "@chronik/kafka-protocol";
+import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
+import { decodeResponse, encodeRequest } from "../../../packages/chaos-cli/src/wire.ts";
 
 /** An in-process connection with one request in flight at a time. */
 export class BenchClient {
@@ -35,20 +30,10 @@ export class BenchClient {
     this.#session.data(request);
   }
 
-  request<Api extends AnyApi>(api: Api, version: number, body: RequestInputOf<Api>): Promise<ResponseOf<Api>> {
-    return new Promise((resolve) =>
-      this.send(encoded(api, version, body), (chunks) => resolve(decoded(api, version, chunks))),
-    );
+  async request<Api extends AnyApi>(api: Api, version: number, body: RequestInputOf<Api>): Promise<ResponseOf<Api>> {
+    const { promise, resolve } = Promise.withResolvers<Buffer>();
+    // Copied at once, because the node may reuse the chunks.
+    this.send(encodeRequest({ api, version }, body), (chunks) => resolve(Buffer.concat(chunks)));
+    return decodeResponse({ api, version }, (await promise).subarray(4));
   }
-}
-
-export function encoded<Api extends AnyApi>(api: Api, version: number, body: RequestInputOf<Api>): Uint8Array {
-  return new Uint8Array(
-    Buffer.concat(encodeRequest({ api, version, correlationId: 1, clientId: "bench", body: body as never })),
-  );
-}
-
-export function decoded<Api extends AnyApi>(api: Api, version: number, chunks: readonly Uint8Array[]): ResponseOf<Api> {
-  const frame = new Uint8Array(Buffer.concat(chunks).subarray(4));
-  return decodeResponse({ api, version, frame }).body as ResponseOf<Api>;
 }

@@ -5,10 +5,12 @@
  *
  * Runs a complete node on the local disk, from request bytes to response bytes, without sockets.
  */
+
 import { createTopics, fetch, metadata } from "@chronik/kafka-protocol";
+import { encodeRequest } from "../../../packages/chaos-cli/src/wire.ts";
 import { inTempDir, parseFlags, positiveInteger } from "../../command.ts";
 import { ENVIRONMENT_TEXT, formatNumber } from "../shared/output.ts";
-import { type BenchClient, decoded, encoded } from "./bench-client.ts";
+import type { BenchClient } from "./bench-client.ts";
 import { BenchNode } from "./bench-node.ts";
 
 const HELP = `npm run bench -- fetch [options]
@@ -36,7 +38,8 @@ async function run(directory: string): Promise<void> {
     const client = node.connect();
     await createIdle(client, partitionCount);
     console.log(`Main thread time per fetch of ${partitionCount} idle partitions; ${ENVIRONMENT_TEXT}`);
-    const full = encoded(fetch, VERSION, { maxWaitMs: 0, minBytes: 1, sessionEpoch: -1, topics: idleTopics() });
+    const body = { maxWaitMs: 0, minBytes: 1, sessionEpoch: -1, topics: idleTopics() };
+    const full = encodeRequest({ api: fetch, version: VERSION }, body);
     await measure("without a session", FULL_FETCHES, () => new Promise((resolve) => client.send(full, resolve)));
     const session = await Session.open(client);
     await measure("with a session", SESSION_FETCHES, () => session.fetch());
@@ -74,15 +77,9 @@ class Session {
 
   async fetch(): Promise<void> {
     const fields = { sessionId: this.#id, sessionEpoch: this.#epoch++ };
-    const bytes = encoded(fetch, VERSION, { maxWaitMs: 0, minBytes: 1, ...fields });
-    await new Promise<void>((resolve, reject) =>
-      this.#client.send(bytes, (chunks) => {
-        // Check the error code, since an error response would be fast too.
-        const { errorCode } = decoded(fetch, VERSION, chunks);
-        if (errorCode === 0) resolve();
-        else reject(new Error(`the fetch failed with error ${errorCode}`));
-      }),
-    );
+    const { errorCode } = await this.#client.request(fetch, VERSION, { maxWaitMs: 0, minBytes: 1, ...fields });
+    // An error response would be fast too.
+    if (errorCode !== 0) throw new Error(`the fetch failed with error ${errorCode}`);
   }
 }
 

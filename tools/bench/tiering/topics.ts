@@ -1,15 +1,15 @@
 /** Creates, fills and tiers topics, using only the CLI and the Kafka protocol. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { listOffsets } from "@chronik/kafka-protocol";
+import { clientOf } from "../../../packages/chaos-cli/src/brokers.ts";
 import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
 import { waitFor } from "../../../packages/chaos-cli/src/wait-for.ts";
-import { decodeResponse, encodeRequest, sendRequest } from "../../../packages/chaos-cli/src/wire.ts";
 import { runClientCommand } from "../../servers/chronik.ts";
 import { exchange } from "../cluster/exchange.ts";
 import { prebuiltRequest, RECORD_BYTES } from "../cluster/kafka/prebuilt.ts";
 
 const BATCH_RECORDS = 250;
-const LIST_OFFSETS = { api: listOffsets, version: 8 };
 const LATEST = -1;
 const EARLIEST_LOCAL = -4;
 const RESPONSE_MS_MAX = 30_000;
@@ -103,8 +103,9 @@ export async function waitUntilTiered(node: Cluster, topic: Topic, signal: Abort
 
 async function offsetsOf(node: Cluster, { name, ends }: Topic, timestamp: number): Promise<number[]> {
   const partitions = ends.map((_, partitionIndex) => ({ partitionIndex, timestamp }));
-  const request = encodeRequest(LIST_OFFSETS, { replicaId: -1, isolationLevel: 0, topics: [{ name, partitions }] });
-  const { topics } = decodeResponse(LIST_OFFSETS, await sendRequest(node.address(1), request, RESPONSE_MS_MAX));
+  const request = { replicaId: -1, isolationLevel: 0, topics: [{ name, partitions }] };
+  using client = clientOf(node.address(1));
+  const { topics } = await client.requestAny(listOffsets, request, { timeoutMs: RESPONSE_MS_MAX });
   const offsets: number[] = [];
   for (const { partitionIndex, errorCode, offset } of topics[0]!.partitions) {
     if (errorCode !== 0) throw new Error(`error ${errorCode} for the offsets of ${name}-${partitionIndex}`);

@@ -1,10 +1,9 @@
-import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Address } from "../address.ts";
-import { encodeProduceRequest, readBaseOffset } from "../produce.ts";
-import { decodeCommittedFetch, encodeCommittedFetch } from "../transactions/committed-fetch.ts";
+import type { Connection } from "@chronik/client";
+import { fetch, produce, type RequestInputOf } from "@chronik/kafka-protocol";
+import { baseOffsetOf, PRODUCE, produceRequestOf } from "../produce.ts";
+import { committedFetchOf, FETCH, readCommittedFetch } from "../transactions/committed-fetch.ts";
 import { within } from "../wait-for.ts";
-import { exchange } from "../wire.ts";
 
 const VALUE_BYTES = 1000;
 const PAUSE_MS = 20;
@@ -13,16 +12,14 @@ const TIMEOUT_MS = 30_000;
 
 /** A well-behaved client that repeatedly produces and fetches a record, and measures the round trip. */
 export class ProbeClient {
-  readonly #socket: Socket;
+  readonly #connection: Connection;
   readonly #topic: string;
-  readonly #request: Buffer;
+  readonly #request: RequestInputOf<typeof produce>;
 
-  constructor(broker: Address, topic: string) {
+  constructor(connection: Connection, topic: string) {
+    this.#connection = connection;
     this.#topic = topic;
-    this.#request = encodeProduceRequest(topic, VALUE_BYTES);
-    this.#socket = connect(broker).setNoDelay();
-    // `exchange` reports errors.
-    this.#socket.on("error", () => {});
+    this.#request = produceRequestOf(topic, VALUE_BYTES);
   }
 
   /** Returns each round trip in milliseconds. @throws Error if a record is rejected or cannot be fetched. */
@@ -39,13 +36,16 @@ export class ProbeClient {
   }
 
   close(): void {
-    this.#socket.destroy();
+    this.#connection.close();
   }
 
   async #roundTrip(): Promise<void> {
-    const offset = readBaseOffset(await exchange(this.#socket, this.#request, TIMEOUT_MS));
-    const fetched = await exchange(this.#socket, encodeCommittedFetch(this.#topic, 0, offset), TIMEOUT_MS);
-    const { errorCode, records } = decodeCommittedFetch(fetched, offset);
+    const offset = baseOffsetOf(
+      await this.#connection.request(produce, this.#request, { versionMax: PRODUCE.version }),
+    );
+    const request = committedFetchOf(this.#topic, 0, offset);
+    const fetched = await this.#connection.request(fetch, request, { versionMax: FETCH.version });
+    const { errorCode, records } = readCommittedFetch(fetched, offset);
     if (errorCode !== 0 || records[0]?.offset !== offset) {
       throw new Error(`could not fetch record ${offset} (error ${errorCode})`);
     }

@@ -1,11 +1,12 @@
+import { produce } from "@chronik/kafka-protocol";
 import type { Address } from "../address.ts";
+import { clientOf, openConnection } from "../brokers.ts";
 import type { CrowdOptions, CrowdSizes } from "../crowd/crowd.ts";
 import { ProbeClient } from "../crowd/probe-client.ts";
 import { RemoteCrowd, requireFiles } from "../crowd/remote-crowd.ts";
 import { megabytes } from "../process-usage.ts";
-import { encodeProduceRequest, readBaseOffset } from "../produce.ts";
+import { baseOffsetOf, PRODUCE, produceRequestOf } from "../produce.ts";
 import type { RunResult } from "../report.ts";
-import { sendRequest } from "../wire.ts";
 import type { RunContext, Scenario } from "./scenario.ts";
 
 const PROBE_CLIENTS = 20;
@@ -45,7 +46,8 @@ async function run(context: RunContext, sizes: CrowdSizes): Promise<RunResult> {
   await cluster.start();
   const broker = cluster.address(cluster.nodeIds[0]!);
   const topics = await createTopics(context, broker);
-  const probes = Array.from({ length: PROBE_CLIENTS }, () => new ProbeClient(broker, topics.probe));
+  const openProbe = async () => new ProbeClient(await openConnection(cluster.access, broker, signal), topics.probe);
+  const probes = await Array.fromAsync({ length: PROBE_CLIENTS }, openProbe);
   const measure: Measure = async (forMs) =>
     (await Promise.all(probes.map((each) => each.measure(forMs, signal)))).flat();
 
@@ -66,9 +68,11 @@ type Measure = (forMs: number) => Promise<number[]>;
 async function createTopics({ client, run: name }: RunContext, broker: Address) {
   const topics = { probe: `probe-${name}`, crowd: `crowd-${name}` };
   for (const topic of Object.values(topics)) await client.createTopic(topic, 1, 1);
-  const record = encodeProduceRequest(topics.crowd, STORED_BYTES);
+  using producer = clientOf(broker);
+  const request = produceRequestOf(topics.crowd, STORED_BYTES);
+  const options = { versionMax: PRODUCE.version, timeoutMs: RESPONSE_MS_MAX };
   for (let count = 0; count < STORED_RECORDS; count++)
-    readBaseOffset(await sendRequest(broker, record, RESPONSE_MS_MAX));
+    baseOffsetOf(await producer.requestAny(produce, request, options));
   return topics;
 }
 

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
+import { FrameReader } from "@chronik/common/wire";
 import {
   apiVersions,
   decodeRequest,
@@ -9,7 +10,6 @@ import {
   fetch,
 } from "@chronik/kafka-protocol";
 import { expect, it, onTestFinished } from "vitest";
-import { readFrame } from "../wire.ts";
 import { watchForHandover } from "./handover.ts";
 
 /**
@@ -20,13 +20,12 @@ async function watchKafka(signal: "SIGKILL" | "SIGTERM"): Promise<() => Promise<
   let earlyFetches = 2;
   const exited = Promise.withResolvers<void>();
   const server = createServer((socket) => {
-    let received = Buffer.alloc(0);
+    const frames = new FrameReader();
     socket.on("close", () => exited.resolve());
     socket.on("data", (bytes: Buffer) => {
-      received = Buffer.concat([received, bytes]);
-      const frame = readFrame(received);
+      // The client has one request in flight.
+      const [frame] = frames.push(bytes);
       if (frame === undefined) return;
-      received = received.subarray(4 + frame.length);
       const header = decodeRequest(frame);
       const { apiVersion: version, correlationId } = header;
       if (header.apiKey === apiVersions.key) {

@@ -1,6 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { decodeCommittedFetch, encodeCommittedFetch } from "./committed-fetch.ts";
+import { decodeResponse } from "../wire.ts";
+import { encodeCommittedFetch, FETCH, readCommittedFetch } from "./committed-fetch.ts";
 
 const TRANSACTIONAL = 0b1_0000;
 const CONTROL = 0b10_0000;
@@ -57,7 +58,7 @@ function response(aborted: readonly (readonly [producer: number, firstOffset: nu
 }
 
 function read(from: number, aborted: Parameters<typeof response>[0], ...batches: Buffer[]) {
-  return decodeCommittedFetch(response(aborted, Buffer.concat(batches)), from);
+  return readCommittedFetch(decodeResponse(FETCH, response(aborted, Buffer.concat(batches))), from);
 }
 
 describe("a read_committed fetch", () => {

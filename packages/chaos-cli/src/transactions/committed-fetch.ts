@@ -11,10 +11,10 @@ import {
   type ResponseOf,
   readBatches,
 } from "@chronik/kafka-protocol";
-import { decodeResponse, encodeRequest } from "../wire.ts";
+import { encodeRequest } from "../wire.ts";
 
 /** Version 4 is the first that supports transactions. */
-const FETCH = { api: fetch, version: 4 };
+export const FETCH = { api: fetch, version: 4 };
 /** The last version that names topics. */
 export const FETCH_VERSION_MAX = 12;
 const READ_COMMITTED = 1;
@@ -67,10 +67,6 @@ export function committedFetchOf(
 
 export function encodeCommittedFetch(...request: Parameters<typeof committedFetchOf>): Buffer {
   return encodeRequest(FETCH, committedFetchOf(...request));
-}
-
-export function decodeCommittedFetch(response: Buffer, offset: number): CommittedFetch {
-  return readCommittedFetch(decodeResponse(FETCH, response), offset);
 }
 
 /**

@@ -1,4 +1,5 @@
 import { createServer, type Socket } from "node:net";
+import { FrameReader } from "@chronik/common/wire";
 import {
   apis,
   decodeRequest,
@@ -22,12 +23,9 @@ async function setup(respond: (api: string, count: number) => Reply | undefined)
   const requests: { api: string; body: object }[] = [];
   const server = createServer((socket) => {
     socket.on("error", () => {});
-    let received = Buffer.alloc(0);
+    const frames = new FrameReader();
     socket.on("data", (bytes: Buffer) => {
-      received = Buffer.concat([received, bytes]);
-      if (received.length < 4 || received.length < 4 + received.readInt32BE(0)) return;
-      serve(socket, received);
-      received = Buffer.alloc(0);
+      for (const frame of frames.push(bytes)) serve(socket, frame);
     });
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -39,8 +37,7 @@ async function setup(respond: (api: string, count: number) => Reply | undefined)
   };
   const node = { nodeId: 1, host: "127.0.0.1", port };
 
-  function serve(socket: Socket, bytes: Buffer): void {
-    const frame = bytes.subarray(4);
+  function serve(socket: Socket, frame: Uint8Array): void {
     const header = decodeRequest(frame);
     const api = apis.get(header.apiKey)!;
     const body = decodeRequestBody(api, frame, header);

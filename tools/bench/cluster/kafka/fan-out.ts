@@ -3,9 +3,8 @@ import type { Socket } from "node:net";
 import { BATCH_HEADER_BYTES, encodeBatch } from "@chronik/kafka-protocol";
 import { readBaseOffset } from "../../../../packages/chaos-cli/src/produce.ts";
 import { within } from "../../../../packages/chaos-cli/src/wait-for.ts";
-import { exchange } from "../../../../packages/chaos-cli/src/wire.ts";
 import { FetchConnection, type Listener, openSocket } from "../fetch-connection.ts";
-import { readFrames } from "./frames.ts";
+import { readFrames, roundTrip } from "./frames.ts";
 import type { Latency } from "./open-loop.ts";
 import { summarizeLatencies } from "./paced.ts";
 import { encodeBatchRequest, RECORD_BYTES } from "./prebuilt.ts";
@@ -88,7 +87,7 @@ export async function runFanOut({ endpoint, topic, seconds, cpuMs, signal }: Fan
   const producer = cleanup.adopt(await openSocket(endpoint), (socket) => socket.destroy());
   const consumers: FetchConnection[] = [];
   while (consumers.length < CONSUMERS) consumers.push(cleanup.use(await FetchConnection.open(endpoint)));
-  const endOffset = readBaseOffset(await exchange(producer, request, DRAIN_MS_MAX)) + BATCH_RECORDS;
+  const endOffset = readBaseOffset(await roundTrip(producer, request, DRAIN_MS_MAX)) + BATCH_RECORDS;
   const cpuMsBefore = cpuMs();
   await within(
     { what: "the consumers to receive every batch", timeoutMs: seconds * 1000 + DRAIN_MS_MAX, signal },

@@ -1,4 +1,6 @@
+import { on } from "node:events";
 import type { Socket } from "node:net";
+import { FrameReader } from "@chronik/common/wire";
 
 /** Passes each frame of a socket to `receive`, with its length prefix. Suitable only for small frames. */
 export function readFrames(socket: Socket, receive: (frame: Buffer) => void): void {
@@ -14,4 +16,15 @@ export function readFrames(socket: Socket, receive: (frame: Buffer) => void): vo
     }
     partial = start === bytes.length ? null : bytes.subarray(start);
   });
+}
+
+/** Sends an encoded request on an idle socket, and returns its response without the length prefix. */
+export async function roundTrip(socket: Socket, request: Buffer, timeoutMs: number): Promise<Uint8Array> {
+  const frames = new FrameReader();
+  socket.write(request);
+  for await (const [chunk] of on(socket, "data", { signal: AbortSignal.timeout(timeoutMs), close: ["close"] })) {
+    const [frame] = frames.push(chunk);
+    if (frame !== undefined) return frame;
+  }
+  throw new Error("the connection was closed before the response");
 }

@@ -1,6 +1,8 @@
+import { connect } from "node:net";
 import { encodeProduceRequest, PRODUCE, readBaseOffset } from "../../../../packages/chaos-cli/src/produce.ts";
-import { encodeRequest, sendRequest } from "../../../../packages/chaos-cli/src/wire.ts";
+import { encodeRequest } from "../../../../packages/chaos-cli/src/wire.ts";
 import { type Endpoint, exchange } from "../exchange.ts";
+import { roundTrip } from "./frames.ts";
 
 export const CONNECTIONS = 2;
 export const RECORD_BYTES = 1000;
@@ -57,5 +59,6 @@ export async function sendInRotation(
 
 /** Sends the request once. @throws Error if its first partition is rejected. */
 export async function requireAccepted({ host, port }: Endpoint, request: Buffer): Promise<void> {
-  readBaseOffset(await sendRequest({ host, port }, request, RESPONSE_MS_MAX));
+  const socket = connect({ host, port });
+  readBaseOffset(await roundTrip(socket, request, RESPONSE_MS_MAX).finally(() => socket.destroy()));
 }
