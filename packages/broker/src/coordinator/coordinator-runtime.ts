@@ -1,5 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { assert, rethrowViolation } from "@chronik/wal/internal";
+import { assert, rethrowViolation, Scope } from "@chronik/wal/internal";
 import type { CoordinatorKind, CoordinatorShard } from "./coordinator-kind.ts";
 import { partitionOfKey } from "./partition-of-key.ts";
 import type { CoordinatorDirectory, LedPartition, RuntimePorts } from "./ports.ts";
@@ -9,7 +9,7 @@ import { ShardWriter } from "./shard-writer.ts";
 
 /** A partition of the internal topic that this node leads. */
 type Slot<Stored, Shard> =
-  | { readonly at: LedPartition; readonly state: "loading"; readonly loader: { cancel(): void } }
+  | { readonly at: LedPartition; readonly state: "loading"; readonly scope: Scope }
   | { readonly at: LedPartition; readonly state: "active"; readonly shard: Shard; readonly writer: ShardWriter<Stored> }
   | { readonly at: LedPartition; readonly state: "failed" };
 
@@ -48,9 +48,10 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
     this.resigned(partition);
     const at: LedPartition = { partition, leaderEpoch };
     const { log, timers, logger } = this.#ports;
-    const done = (outcome: LoadOutcome<State>) => this.#loaded(at, outcome);
-    const loader = new ShardLoader({ at, kind: this.#kind, log, timers, logger, done });
-    this.#slots.set(partition, { at, state: "loading", loader });
+    const loader = new ShardLoader({ at, kind: this.#kind, log, logger });
+    const scope = new Scope(timers);
+    scope.run(loader.load(), (outcome) => this.#loaded(at, outcome));
+    this.#slots.set(partition, { at, state: "loading", scope });
   }
 
   /** Unloads a partition that this node no longer leads and fails its pending requests. */
@@ -59,7 +60,7 @@ export class CoordinatorRuntime<Stored, State extends ShardState<Stored>, Shard 
     this.#slots.delete(partition);
     if (slot?.state === "loading") {
       this.#kind.onLoadCancelled?.();
-      slot.loader.cancel();
+      slot.scope.close();
     } else if (slot?.state === "active") {
       slot.writer.close();
       slot.shard.close();

@@ -1,3 +1,4 @@
+import { Scope } from "@chronik/wal/internal";
 import { expect, test } from "vitest";
 import { RecordingLogger } from "../testing/recording-connection.ts";
 import { ManualTurns } from "../testing/turns.ts";
@@ -33,7 +34,7 @@ test("a load starts again if records that it has not read yet are deleted", () =
     },
   };
   const outcomes: LoadOutcome<AppliedOffsets>[] = [];
-  new ShardLoader<number, AppliedOffsets>({
+  const loader = new ShardLoader<number, AppliedOffsets>({
     at: { partition: 0, leaderEpoch: 1 },
     kind: {
       topic: "state",
@@ -43,10 +44,9 @@ test("a load starts again if records that it has not read yet are deleted", () =
       onLoaded: () => {},
     },
     log,
-    timers,
     logger: new RecordingLogger(),
-    done: (outcome) => outcomes.push(outcome),
   });
+  new Scope(timers).run(loader.load(), (outcome) => outcomes.push(outcome));
   timers.advance(0);
   expect(outcomes).toEqual([{ kind: "loaded", state: { offsets: [3, 4] } }]);
 });

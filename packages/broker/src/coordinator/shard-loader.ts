@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { isCorruptBatch, rethrowViolation } from "@chronik/wal/internal";
-import type { Logger, Timers } from "../ports.ts";
+import { isCorruptBatch, nextTurn, rethrowViolation, sleep, type Task, wait } from "@chronik/wal/internal";
+import type { Logger } from "../ports.ts";
 import type { CoordinatorKind, CoordinatorShard } from "./coordinator-kind.ts";
 import { LOAD_RETRY_MS, REPAIR_WAIT_MS } from "./limits.ts";
 import type { CoordinatorLog, LedPartition, LoggedBatch } from "./ports.ts";
@@ -26,67 +26,57 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
   readonly #at: LedPartition;
   readonly #kind: Kind<Stored, State>;
   readonly #log: CoordinatorLog;
-  readonly #timers: Timers;
   readonly #logger: Logger;
-  readonly #done: (outcome: LoadOutcome<State>) => void;
   #state: State;
   #offset: number;
   #recordCount = 0;
   #unknownCount = 0;
-  #cancelled = false;
 
-  /** Starts loading. Calls `done` once, asynchronously, unless {@link cancel} is called first. */
-  constructor(options: {
-    at: LedPartition;
-    kind: Kind<Stored, State>;
-    log: CoordinatorLog;
-    timers: Timers;
-    logger: Logger;
-    done: (outcome: LoadOutcome<State>) => void;
-  }) {
+  constructor(options: { at: LedPartition; kind: Kind<Stored, State>; log: CoordinatorLog; logger: Logger }) {
     this.#at = options.at;
     this.#kind = options.kind;
     this.#state = options.kind.makeState();
     this.#log = options.log;
-    this.#timers = options.timers;
     this.#logger = options.logger;
-    this.#done = options.done;
     this.#offset = options.log.logStartOffset(options.at.partition);
-    this.#next();
   }
 
-  cancel(): void {
-    this.#cancelled = true;
-  }
-
-  #next(): void {
-    const step = () => this.#step();
-    if (this.#log.whenReadable === undefined) this.#timers.defer(step);
-    else this.#log.whenReadable(this.#at.partition, this.#offset, step);
-  }
-
-  #step(): void {
-    if (this.#cancelled) return;
-    let progressed: boolean;
-    let atEnd: boolean;
-    try {
-      progressed = this.#readChunk();
-      atEnd = this.#offset >= this.#log.logEndOffset(this.#at.partition);
-    } catch (error) {
-      if (isCorruptBatch(error)) return void this.#timers.set(REPAIR_WAIT_MS, () => this.#step());
-      rethrowViolation(error);
-      const failure = error instanceof Error ? error : new Error(String(error));
-      return this.#finish({ kind: "failed", error: failure });
+  /** Never completes synchronously. */
+  *load(): Task<LoadOutcome<State>> {
+    const outcome = yield* this.#replay();
+    if (outcome.kind === "loaded") {
+      this.#kind.onLoaded({ at: this.#at, state: outcome.state, recordCount: this.#recordCount });
     }
-    if (atEnd) this.#awaitCommit();
-    else if (progressed) this.#next();
-    else this.#timers.set(LOAD_RETRY_MS, () => this.#step());
+    if (this.#unknownCount > 0) {
+      this.#logger.warn(`skipped records of unknown types in ${this.#kind.topic}`, {
+        partition: this.#at.partition,
+        recordCount: this.#unknownCount,
+      });
+    }
+    return outcome;
   }
 
-  #awaitCommit(): void {
-    this.#log.whenCommitted(this.#at, (error) => {
-      this.#finish(error === errorCodes.NONE ? { kind: "loaded", state: this.#state } : { kind: "lost" });
-    });
+  *#replay(): Task<LoadOutcome<State>> {
+    let pause = this.#untilReadable();
+    for (;;) {
+      yield* pause;
+      try {
+        const progressed = this.#readChunk();
+        if (this.#offset >= this.#log.logEndOffset(this.#at.partition)) break;
+        pause = progressed ? this.#untilReadable() : sleep(LOAD_RETRY_MS);
+      } catch (error) {
+        rethrowViolation(error);
+        if (isCorruptBatch(error)) pause = sleep(REPAIR_WAIT_MS);
+        else return { kind: "failed", error: error instanceof Error ? error : new Error(String(error)) };
+      }
+    }
+    const error = yield* wait<number>((done) => this.#log.whenCommitted(this.#at, done));
+    return error === errorCodes.NONE ? { kind: "loaded", state: this.#state } : { kind: "lost" };
+  }
+
+  #untilReadable(): Task {
+    if (this.#log.whenReadable === undefined) return nextTurn();
+    return wait((done) => this.#log.whenReadable!(this.#at.partition, this.#offset, () => done()));
   }
 
   /** Returns false if nothing more is readable yet. */
@@ -115,20 +105,5 @@ export class ShardLoader<Stored, State extends ShardState<Stored>> {
       else this.#state.apply(stored, batch.producer, batch.baseOffset);
     }
     this.#recordCount += batch.records.length;
-  }
-
-  #finish(outcome: LoadOutcome<State>): void {
-    if (this.#cancelled) return;
-    this.#cancelled = true;
-    if (outcome.kind === "loaded") {
-      this.#kind.onLoaded({ at: this.#at, state: outcome.state, recordCount: this.#recordCount });
-    }
-    if (this.#unknownCount > 0) {
-      this.#logger.warn(`skipped records of unknown types in ${this.#kind.topic}`, {
-        partition: this.#at.partition,
-        recordCount: this.#unknownCount,
-      });
-    }
-    this.#done(outcome);
   }
 }

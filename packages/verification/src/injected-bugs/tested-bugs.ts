@@ -219,8 +219,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a coordinator does not wait until the loaded state is committed",
     package: "broker",
-    find: "    if (atEnd) this.#awaitCommit();",
-    replace: '    if (atEnd) this.#finish({ kind: "loaded", state: this.#state });',
+    find: "yield* wait<number>((done) => this.#log.whenCommitted(this.#at, done));",
+    replace: "errorCodes.NONE;",
     test: {
       file: "packages/broker/src/groups/group-coordinator.test.ts",
       name: "waits until the loaded records are committed",
