@@ -7,7 +7,7 @@ export { holdForFork } from "./ownership/fork-holds.ts";
 export type { NodePlace } from "./ownership/moves.ts";
 export type * from "./ports.ts";
 export { requireUnambiguousPoint } from "./restore/ambiguity.ts";
-export { claimRestore, RANDOM_SCHEMA_IDS, type RestoreClaims } from "./restore/claims.ts";
+export { claimRestore, RANDOM_SCHEMA_IDS } from "./restore/claims.ts";
 export { readFinalPoints } from "./restore/deleted-topics.ts";
 export { deletionWarnings } from "./restore/deletion-warnings.ts";
 export {
@@ -20,10 +20,10 @@ export {
   type RestorePlan,
   sizeWarnings,
 } from "./restore/plan.ts";
-export { type RestoreTarget, restoreCluster } from "./restore/restore-cluster.ts";
+export { restoreCluster } from "./restore/restore-cluster.ts";
 export { randomStart } from "./restore/schema-ranges.ts";
-export { type Damage, type PartitionProgress, type VerifyProgress, verifyLogs } from "./restore/verify.ts";
-export { planVerification, type Verification } from "./restore/verify-plan.ts";
+export { type PartitionProgress, type VerifyProgress, verifyLogs } from "./restore/verify.ts";
+export { planVerification } from "./restore/verify-plan.ts";
 export { Backup, type BackupOptions } from "./service.ts";
 export { backupScope } from "./task-errors.ts";
 export { BorrowingReader } from "./tiering/borrowing-reader.ts";

@@ -64,7 +64,7 @@ test("forwards the repair of a deleted topic that waits for the backup, and repo
   });
 });
 
-test("responds to the command line of an earlier release", async () => {
+test("responds to version 0 of the request", async () => {
   const response = repairBackup.response.encode((await fixture().repair()) as never, 0);
   expect(repairBackup.response.decode(response, 0)).toMatchObject({ isDone: false, failure: null });
 });

@@ -6,7 +6,7 @@ export { type ClusterKnobs, defaultOptions, SMALL_STORAGE } from "./cluster/knob
 export { reportedEvent } from "./cluster/reported-event.ts";
 export { RUN_LENGTH_CODEC } from "./cluster/run-length-codec.ts";
 export { type ClusterHooks, SimCluster } from "./cluster/sim-cluster.ts";
-export { SimClock, WALL_START_MS } from "./machine/sim-clock.ts";
+export { WALL_START_MS } from "./machine/sim-clock.ts";
 export { SimMachine } from "./machine/sim-machine.ts";
 export type { Death } from "./machine/sim-process.ts";
 export { oneWay, ring, split } from "./network/partitions.ts";

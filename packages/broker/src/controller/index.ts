@@ -38,7 +38,7 @@ export { quorumSubsystem } from "./subsystems/quorum.ts";
 export { type LogReport, registrationSubsystem } from "./subsystems/registration.ts";
 export { stalledDiskSubsystem } from "./subsystems/stalled-disks.ts";
 export { stopLeaseSubsystem } from "./subsystems/stop-lease.ts";
-export { type StoredAges, type TimeSubsystem, timeSubsystem } from "./subsystems/time.ts";
+export { type StoredAges, timeSubsystem } from "./subsystems/time.ts";
 export { recordsTime, skippingClock, skippingTime } from "./time/client-time.ts";
 export { ClusterClock } from "./time/cluster-clock.ts";
 export type { ExpiryTime, RetentionTime } from "./time/retention-time.ts";

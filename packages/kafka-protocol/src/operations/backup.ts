@@ -83,7 +83,7 @@ export const restoreTopic = defineOperation({
     /** Overrides of the stored configurations. */
     configs: array({ of: { name: string(), value: string() } }),
     dryRun: bool(),
-    /** Whether to leave out the groups and the companions, as the nodes that lack version 1 do. */
+    /** Whether to leave out the groups and the companions. */
     recordsOnly: bool({ versions: "1+", ignorable: true }),
   },
   response: {

@@ -88,13 +88,6 @@ export class LogRig {
     }
   }
 
-  /** Appends, waits for durability, and reopens the log after a power failure. */
-  async settleAndCrash(...writes: readonly LogWrite[]): Promise<void> {
-    for (const write of writes) this.append(write);
-    await this.settle();
-    await this.crash();
-  }
-
   async crash(): Promise<void> {
     this.log = await this.#subject.crash();
     // Writes that were not durable by now never complete.

@@ -1,14 +1,4 @@
-import {
-  type Configuration,
-  decodeConfiguration,
-  type Entry,
-  type LogReader,
-  type LogWrite,
-  type Message,
-  type NodeId,
-  type Snapshot,
-  type Status,
-} from "../../src/index.ts";
+import type { Entry, LogReader, LogWrite, Message, NodeId, Snapshot, Status } from "../../src/index.ts";
 import { ElectionChecker } from "./election-checker.ts";
 import { RejectionChecker } from "./rejection-checker.ts";
 import { bytesEqual, slotOf } from "./slot.ts";
@@ -156,12 +146,6 @@ export class Checker {
     if (readIndex < maxCommitBefore) {
       throw new Violation(`node ${node} read at ${readIndex} although ${maxCommitBefore} was committed before`);
     }
-  }
-
-  /** The members as of the newest committed configuration, if the log ever held one. */
-  get committedConfiguration(): Configuration | undefined {
-    const newest = this.#configurations.at(-1);
-    return newest === undefined ? undefined : decodeConfiguration(newest.bytes);
   }
 
   #matches(node: NodeId, entry: Entry, prevTerm: number): void {

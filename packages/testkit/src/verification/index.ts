@@ -1,5 +1,5 @@
-export { type Bundle, type BundleOptions, bundle } from "./bundle.ts";
+export { type BundleOptions, bundle } from "./bundle.ts";
 export { type BugCheckOptions, checkBugs, type Outcome } from "./check-bugs.ts";
-export { type DetectBugOptions, detectBug } from "./detect-bug.ts";
-export { type Edit, type InjectedBug, injectBug } from "./inject-bug.ts";
+export { detectBug } from "./detect-bug.ts";
+export { type InjectedBug, injectBug } from "./inject-bug.ts";
 export { WorkerPool, type WorkerPoolOptions } from "./worker-pool.ts";

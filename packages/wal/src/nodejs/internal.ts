@@ -3,6 +3,6 @@ export { closeFile } from "./close-file.ts";
 export { DIRECTORY_MODE, FILE_MODE, restrictDirectory, restrictEntries } from "./file-modes.ts";
 export { nodeAllocate } from "./node-allocate.ts";
 export { nodeBufferPool } from "./node-buffer-pool.ts";
-export { type MonotonicClock, nodeClock } from "./node-clock.ts";
+export { nodeClock } from "./node-clock.ts";
 export { makeNodeDisk } from "./node-disk.ts";
 export { readVolume } from "./read-volume.ts";
