@@ -387,6 +387,9 @@ importers:
       '@chronik/credentials':
         specifier: workspace:^
         version: link:../../packages/credentials
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../../packages/diagnostics
       '@chronik/kafka-import':
         specifier: workspace:^
         version: link:../../packages/kafka-import
@@ -462,6 +465,9 @@ importers:
       '@chronik/crc32c':
         specifier: workspace:^
         version: link:../crc32c
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
@@ -506,6 +512,9 @@ importers:
       '@chronik/crc32c':
         specifier: workspace:^
         version: link:../crc32c
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
@@ -549,6 +558,9 @@ importers:
       '@chronik/console':
         specifier: workspace:^
         version: link:../console
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
@@ -576,6 +588,9 @@ importers:
       '@chronik/common':
         specifier: workspace:^
         version: link:../common
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
@@ -594,6 +609,9 @@ importers:
       '@chronik/credentials':
         specifier: workspace:^
         version: link:../credentials
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
@@ -621,6 +639,9 @@ importers:
 
   packages/console:
     dependencies:
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       preact:
         specifier: 11.3.0
         version: 11.3.0
@@ -685,6 +706,8 @@ importers:
         specifier: ^1.3.14
         version: 1.3.14
 
+  packages/diagnostics: {}
+
   packages/kafka-import:
     dependencies:
       '@chronik/broker':
@@ -693,6 +716,9 @@ importers:
       '@chronik/common':
         specifier: workspace:^
         version: link:../common
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
@@ -790,6 +816,9 @@ importers:
       '@chronik/credentials':
         specifier: workspace:^
         version: link:../credentials
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
@@ -830,6 +859,9 @@ importers:
       '@chronik/console':
         specifier: workspace:^
         version: link:../console
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/kafka-protocol':
         specifier: workspace:^
         version: link:../kafka-protocol
@@ -891,6 +923,9 @@ importers:
         specifier: 8.8.1
         version: 8.8.1
     devDependencies:
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/testkit':
         specifier: workspace:^
         version: link:../testkit
@@ -940,6 +975,9 @@ importers:
         specifier: workspace:^
         version: link:../crc32c
     devDependencies:
+      '@chronik/diagnostics':
+        specifier: workspace:^
+        version: link:../diagnostics
       '@chronik/raft-core':
         specifier: workspace:^
         version: link:../raft-core

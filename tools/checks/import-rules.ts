@@ -29,7 +29,7 @@ function boundary(directory: string, mayImport: string[]): Rule {
 }
 
 /** Core packages depend only on their ports: no direct I/O, clock or process access. */
-const core = "^packages/(kafka-protocol|raft-core|wal|broker|backup)/src/";
+const core = "^packages/(diagnostics|kafka-protocol|raft-core|wal|broker|backup)/src/";
 /** Node.js adapters for the core's ports, each exported as a subpath of its package. */
 const nodeAdapters = "^packages/[^/]+/src/nodejs/";
 
@@ -158,7 +158,6 @@ export const layerRules: Rule[] = [
       "errors",
       "finding",
       "finding-kinds",
-      "format-duration",
       "map-concurrently",
       "data-dir-option",
     ],
@@ -206,13 +205,14 @@ export const rules: { forbidden: Rule[]; options: ICruiseOptions } = {
       "broker",
       "kafka-protocol",
       "schema-registry",
+      "diagnostics",
     ]),
     {
       name: "console-page-stands-alone",
-      comment: "the console's page, timeline and API types import neither its back end nor another package",
+      comment: "the console's page, timeline and API types import no back end, and no package but diagnostics",
       severity: "error",
       from: { path: "^packages/console/src/", pathNot: consoleServer },
-      to: { path: `${consoleServer}|^packages/(?!console/)` },
+      to: { path: `${consoleServer}|^packages/(?!console/|diagnostics/)` },
     },
     {
       name: "console-server-without-page",
@@ -234,11 +234,12 @@ export const rules: { forbidden: Rule[]; options: ICruiseOptions } = {
     boundary("packages/crc32c", []),
     boundary("packages/schema-registry", []),
     boundary("packages/kafka-protocol", ["crc32c"]),
+    boundary("packages/diagnostics", []),
     boundary("packages/raft-core", []),
-    boundary("packages/wal", ["crc32c", "raft-core"]),
-    boundary("packages/transport-tcp", ["raft-core", "wal"]),
+    boundary("packages/wal", ["crc32c", "raft-core", "diagnostics"]),
+    boundary("packages/transport-tcp", ["raft-core", "wal", "diagnostics"]),
     boundary("packages/raft-node", ["crc32c", "raft-core", "transport-tcp", "wal"]),
-    boundary("packages/broker", ["common", "kafka-protocol", "raft-core", "wal"]),
+    boundary("packages/broker", ["common", "kafka-protocol", "raft-core", "wal", "diagnostics"]),
     {
       name: "broker-bundles-only-codecs-and-text",
       comment:
@@ -256,6 +257,7 @@ export const rules: { forbidden: Rule[]; options: ICruiseOptions } = {
       "transport-tcp",
       "wal",
       "kafka-protocol",
+      "diagnostics",
     ]),
     {
       name: "simulator-publishes-no-test-code",
@@ -292,15 +294,39 @@ export const rules: { forbidden: Rule[]; options: ICruiseOptions } = {
       from: { path: "^(packages/(?!verification/)|apps/)" },
       to: { path: "^packages/verification/" },
     },
-    boundary("packages/chaos-cli", ["testkit", "console", "client", "common", "kafka-protocol", "queue", "wal"]),
+    boundary("packages/chaos-cli", [
+      "testkit",
+      "console",
+      "client",
+      "common",
+      "kafka-protocol",
+      "queue",
+      "wal",
+      "diagnostics",
+    ]),
     boundary("packages/common", ["kafka-protocol"]),
     boundary("packages/credentials", ["common", "kafka-protocol"]),
-    boundary("packages/security", ["credentials", "common", "broker", "transport-tcp", "kafka-protocol"]),
-    boundary("packages/client", ["credentials", "common", "kafka-protocol"]),
+    boundary("packages/security", [
+      "credentials",
+      "common",
+      "broker",
+      "transport-tcp",
+      "kafka-protocol",
+      "diagnostics",
+    ]),
+    boundary("packages/client", ["credentials", "common", "kafka-protocol", "diagnostics"]),
     boundary("packages/queue", ["client", "common", "kafka-protocol"]),
-    boundary("packages/cli", ["backup", "client", "common", "broker", "kafka-protocol", "schema-registry"]),
-    boundary("packages/kafka-import", ["common", "broker", "wal", "kafka-protocol"]),
-    boundary("packages/backup", ["broker", "wal", "kafka-protocol", "crc32c"]),
+    boundary("packages/cli", [
+      "backup",
+      "client",
+      "common",
+      "broker",
+      "kafka-protocol",
+      "schema-registry",
+      "diagnostics",
+    ]),
+    boundary("packages/kafka-import", ["common", "broker", "wal", "kafka-protocol", "diagnostics"]),
+    boundary("packages/backup", ["broker", "wal", "kafka-protocol", "crc32c", "diagnostics"]),
     boundary("apps/server", [
       "backup",
       "kafka-import",
@@ -317,6 +343,7 @@ export const rules: { forbidden: Rule[]; options: ICruiseOptions } = {
       "raft-core",
       "kafka-protocol",
       "crc32c",
+      "diagnostics",
     ]),
     {
       name: "transport-imports-types-only",

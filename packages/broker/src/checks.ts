@@ -1,5 +1,6 @@
 /** Checks for the values that a caller of the public API passes. Each throws a `TypeError` that names the value. */
-import { describeValue, isBytes, isSimilar } from "@chronik/wal/internal";
+import { isSimilar } from "@chronik/diagnostics";
+import { describeValue, isBytes } from "@chronik/wal/internal";
 
 /** @throws TypeError if the value is invalid. */
 export type Check = (value: unknown, name: string) => void;

@@ -19,6 +19,5 @@ export { note } from "./note.ts";
 export { addConfirmOptions, clientCommand, collecting, parsePair } from "./options.ts";
 export { type JsonFlag, type Output, printOutcome } from "./output.ts";
 export { parseNumber, run } from "./run-command.ts";
-export { formatBytes } from "./status/status-lines.ts";
 export { type Columns, printTable, table } from "./table.ts";
 export { usageOutput } from "./usage-output.ts";

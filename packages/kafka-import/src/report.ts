@@ -1,10 +1,12 @@
 /** Describes the plan of an import and its result to the operator. */
+
 import { counted, shellWord } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import { DESCRIBE_COMMAND } from "./plan/described-configs.ts";
 import type { ImportPlan } from "./plan/plan-import.ts";
 import { SHARE_STATE_TOPIC } from "./source/coordinator-logs.ts";
 import type { KafkaSource } from "./source/kafka-source.ts";
-import { listed, sizeText } from "./text.ts";
+import { listed } from "./text.ts";
 import type { ImportResult } from "./write/write-import.ts";
 
 type Print = (line: string) => void;
@@ -20,7 +22,7 @@ export function printPlan(plan: ImportPlan, print: Print): void {
   const partitions = topics.flatMap((topic) => topic.partitions);
   print(
     `  ${counted(topics.length, "topic")}, ${counted(partitions.length, "partition")}, ` +
-      `${sizeText(plan.totalBytes)}; ${counted(coordinators.groups.size, "consumer group")}` +
+      `${formatBytes(plan.totalBytes)}; ${counted(coordinators.groups.size, "consumer group")}` +
       (coordinators.shareGroups.size > 0 ? `, ${counted(coordinators.shareGroups.size, "share group")}` : ""),
   );
   if (cluster.taken.length > 0) print(`  ${cluster.taken.join(", ")}`);
@@ -58,11 +60,11 @@ function printTopicConfigs({ cluster, source }: ImportPlan, print: Print): void 
 }
 
 function spaceText({ links, copiedBytesMax, freeBytes }: ImportPlan): string {
-  const free = `${sizeText(freeBytes)} free`;
-  if (!links) return `${sizeText(copiedBytesMax)} to copy; ${free}`;
+  const free = `${formatBytes(freeBytes)} free`;
+  if (!links) return `${formatBytes(copiedBytesMax)} to copy; ${free}`;
   return (
     "immutable segments are shared with Kafka if the file system allows it; up to " +
-    `${sizeText(copiedBytesMax)} to copy; ${free}`
+    `${formatBytes(copiedBytesMax)} to copy; ${free}`
   );
 }
 
@@ -117,7 +119,7 @@ export function printResult(result: ImportResult, print: Print): void {
   }
   if (unknown > 0) print(`${counted(unknown, "transaction")} aborted (unknown to any coordinator)`);
   const { sharedBytes, copiedBytes } = result;
-  print(`Done: ${sizeText(sharedBytes)} shared with Kafka's files, ${sizeText(copiedBytes)} copied.`);
+  print(`Done: ${formatBytes(sharedBytes)} shared with Kafka's files, ${formatBytes(copiedBytes)} copied.`);
 }
 
 export function printStartCommand(plan: ImportPlan, print: Print): void {

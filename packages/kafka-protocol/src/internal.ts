@@ -2,7 +2,6 @@
 
 export { allApis } from "./all-apis.ts";
 export { DELETION_PROTECTION, howToUnprotect } from "./config/deletion-protection.ts";
-export { levenshtein, nearestName } from "./config/nearest-name.ts";
 export type { ConfigProblem, ParsedConfig } from "./config/parsed-config.ts";
 export * from "./config/queues.ts";
 export * from "./config/redrive-progress.ts";

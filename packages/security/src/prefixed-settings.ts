@@ -1,7 +1,8 @@
 /** Checks that every setting with a listener prefix reaches a listener, and a SASL mechanism, that uses it. */
+
 import { isListenerConfig, LISTENER_PREFIX, prefixedConfig } from "@chronik/broker/internal";
 import type { Setting } from "@chronik/common";
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import { type ListenerSecurity, ownPrefix } from "./listener-security.ts";
 
 export interface NamedListener {

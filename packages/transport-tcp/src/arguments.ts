@@ -1,5 +1,7 @@
 /** Checks for the values that a caller passes. Each throws a {@link TransportError} with the code `invalidOptions`. */
+
 import { inspect, types } from "node:util";
+import { isSimilar } from "@chronik/diagnostics";
 import { INT32_MAX } from "./checks.ts";
 import { TransportError } from "./errors.ts";
 
@@ -62,6 +64,9 @@ export function isPromise(value: unknown): boolean {
   return typeof (value as PromiseLike<unknown> | null | undefined)?.then === "function";
 }
 
+/** Also for short names, because an ignored misspelling of `judge` would skip the caller's certificate check. */
+const TYPOS_MAX = 2;
+
 /**
  * Rejects a property that resembles a known one that is not set. Other unknown properties are allowed.
  *
@@ -70,18 +75,7 @@ export function isPromise(value: unknown): boolean {
 export function checkSpelling(value: object, name: string, known: readonly string[], keys = Object.keys(value)): void {
   for (const key of keys) {
     if (known.includes(key) || Reflect.get(value, key) === undefined) continue;
-    const meant = known.find((candidate) => Reflect.get(value, candidate) === undefined && resembles(key, candidate));
+    const meant = known.find((each) => Reflect.get(value, each) === undefined && isSimilar(key, each, TYPOS_MAX));
     if (meant !== undefined) throw invalid(`${name} has the unknown property ${key}; did you mean ${meant}?`);
   }
-}
-
-/** Whether two names differ only in case, and in at most two adjacent characters. */
-function resembles(given: string, known: string): boolean {
-  const a = given.toLowerCase();
-  const b = known.toLowerCase();
-  const shorter = Math.min(a.length, b.length);
-  let same = 0;
-  while (same < shorter && a[same] === b[same]) same++;
-  for (let back = 1; same < shorter && a.at(-back) === b.at(-back); back++) same++;
-  return Math.max(a.length, b.length) - same <= 2;
 }

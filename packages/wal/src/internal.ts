@@ -7,7 +7,6 @@ export { replaceFile } from "./checkpoint/replace-file.ts";
 export { assert, InvariantError, isCorruptBatch, onViolation, rethrowViolation } from "./errors.ts";
 export { readFile, withFile } from "./file-io.ts";
 export type { LogIdentity } from "./frames.ts";
-export { isSimilar } from "./input/options.ts";
 export { describe as describeValue, isBytes } from "./input/values.ts";
 export { CONFIRMED_END_FILE, END_FILE_BYTES, JOURNAL_END_FILE, recordedJournalEnd } from "./journal/journal-end.ts";
 export { hasJournalFile } from "./journal/layout.ts";

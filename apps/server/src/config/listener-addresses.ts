@@ -16,7 +16,7 @@ import {
   type Setting,
   type Voter,
 } from "@chronik/common";
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import { type ListenerSecurity, listenerSecurity } from "@chronik/security";
 import type { SettingsParser } from "./parse-settings.ts";
 

@@ -11,7 +11,7 @@ import {
   securityNearMiss,
 } from "@chronik/broker/internal";
 import { type Setting, visible } from "@chronik/common";
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import { hasKnownPrefix } from "@chronik/security";
 import type { DeclaredListeners } from "./declared-listeners.ts";
 import { isSharedName, variableOf } from "./environment.ts";

@@ -5,7 +5,6 @@ import { cancelMoves, demoteMember, listMembers, promoteMember, showStatus } fro
 import type { ClusterStatus, NodeStatus } from "@chronik/cli/testing";
 import {
   type ClusterFlags,
-  formatBytes,
   Interruption,
   markControllers,
   membersOf,
@@ -315,6 +314,5 @@ describe("cluster problems", () => {
       "unknown",
       "none",
     ]);
-    expect([0, 1023, 1024, 2 ** 60].map(formatBytes)).toEqual(["0 bytes", "1023 bytes", "1.0 KiB", "1024 PiB"]);
   });
 });

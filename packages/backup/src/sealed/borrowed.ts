@@ -1,5 +1,7 @@
 /** Turns the records that a partition borrows, or that its index lacks, into segments of its own. */
+
 import { createFinding, type Finding, type MetadataImage, type Partition } from "@chronik/broker/internal";
+import { formatBytes } from "@chronik/diagnostics";
 import type { Task } from "@chronik/wal/internal";
 import { type Bucket, sourceOfObject } from "../bucket/bucket.ts";
 import { type Chain, clip, dataBytesOf, type Span } from "../bucket/chain.ts";
@@ -122,7 +124,7 @@ export function* borrowedFindings({ topics }: MetadataImage, directory: string, 
     }
     if (sources.size === 0) continue;
     const percent = Math.floor((100 * (bytes.all - bytes.borrowed)) / Math.max(1, bytes.all));
-    const amount = `${sizeText(bytes.borrowed)} of tiered records`;
+    const amount = `${formatBytes(bytes.borrowed)} of tiered records`;
     yield createFinding("borrowedRecords", {
       topic,
       message: `topic ${topic} reads ${amount} from ${[...sources].join(" and ")}; the copy is ${Math.min(99, percent)}% complete`,
@@ -131,12 +133,4 @@ export function* borrowedFindings({ topics }: MetadataImage, directory: string, 
         : "keep that backup, or set remote.storage.url so that the leaders copy the records to a backup of their own",
     });
   }
-}
-
-/** Formats a size as the command line does, which prints it beside the findings. */
-function sizeText(bytes: number): string {
-  const units = ["bytes", "KiB", "MiB", "GiB", "TiB", "PiB"];
-  const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
-  const value = bytes / 1024 ** power;
-  return `${value >= 10 || power === 0 ? Math.round(value) : value.toFixed(1)} ${units[power]}`;
 }

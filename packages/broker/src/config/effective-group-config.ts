@@ -1,4 +1,4 @@
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import type { BrokerOptions } from "./broker-options.ts";
 import type { ConfigValue } from "./config-definition.ts";
 import { GROUP_CONFIGS, type GroupConfigName, isGroupConfigName } from "./group-configs.ts";

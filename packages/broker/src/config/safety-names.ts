@@ -2,7 +2,7 @@
  * Recognizes unknown configuration names that were probably meant to set the retention, the cleanup, the replication or
  * the backup. The default that would apply instead can lose records, so callers report an error.
  */
-import { levenshtein } from "@chronik/kafka-protocol/internal";
+import { editDistance } from "@chronik/diagnostics";
 import { NODE_CONFIGS } from "./node-configs.ts";
 import { wordsOf } from "./security-names.ts";
 import { NODE_SYNONYMS } from "./topic-configs.ts";
@@ -35,7 +35,7 @@ const SHORT_VARIANTS: typeof VARIANTS = [
 export function safetyNearMiss(name: string, { isVariable }: { readonly isVariable: boolean }): string | undefined {
   const words = wordsOf(name);
   const dotted = words.join(".");
-  const distance = (known: string): number => levenshtein(words.join(""), known.replaceAll(".", ""));
+  const distance = (known: string): number => editDistance(words.join(""), known.replaceAll(".", ""));
   const [close] = SAFETY_NAMES.filter((known) => distance(known) <= 2).sort((a, b) => distance(a) - distance(b));
   const variant = (variants: typeof VARIANTS) => variants.find(([pattern]) => pattern.test(dotted))?.[1];
   if (isVariable) return close ?? variant(VARIANTS);

@@ -3,7 +3,7 @@
  * leave a node less protected than its operator believes, so callers report an error instead of a warning.
  */
 
-import { levenshtein, nearestName } from "@chronik/kafka-protocol/internal";
+import { editDistance, nearestName } from "@chronik/diagnostics";
 import { ACCESS_CONFIGS } from "./access-configs.ts";
 import { ACL_CONFIGS } from "./acl-configs.ts";
 import type { ConfigDefinition } from "./config-definition.ts";
@@ -83,7 +83,7 @@ export function closeSecurityNearMiss(name: string): SecurityNearMiss | undefine
   const words = wordsOf(name);
   const meant = closeName(words);
   if (meant !== undefined) return { meant };
-  if (levenshtein(words[0] ?? "", "listener") > 2) return undefined;
+  if (editDistance(words[0] ?? "", "listener") > 2) return undefined;
   const suffixes = words.map((_, start) => words.slice(start));
   for (const suffix of suffixes.slice(1)) {
     const close = closeName(suffix);
@@ -116,7 +116,7 @@ function closeName(words: readonly string[]): string | undefined {
   for (const name of SECURITY_NAMES) {
     const candidate = name.replaceAll(".", "");
     if (Math.abs(candidate.length - letters.length) >= least) continue;
-    const distance = sorted(candidate) === sorted(letters) ? 0 : levenshtein(letters, candidate);
+    const distance = sorted(candidate) === sorted(letters) ? 0 : editDistance(letters, candidate);
     if (distance < least) [closest, least] = [name, distance];
   }
   return closest ?? VARIANTS.find(([pattern]) => pattern.test(words.join(".")))?.[1];

@@ -1,5 +1,5 @@
+import { formatDuration } from "@chronik/diagnostics";
 import { command, createFinding, type Finding } from "../finding.ts";
-import { formatDuration } from "../format-duration.ts";
 import type { MetadataImage } from "../metadata/index.ts";
 import { FEATURE_LEVEL, isHeld, pendingUpgrade } from "../metadata/index.ts";
 

@@ -1,4 +1,4 @@
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import { isTopicConfigName, NO_LIMIT, ownTopicConfig, TOPIC_CONFIGS } from "../config/index.ts";
 import { levelOfConfigs } from "./config-level.ts";
 import { LEVELS } from "./feature-level.ts";

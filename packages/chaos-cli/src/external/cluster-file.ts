@@ -1,8 +1,9 @@
 /** Reads and validates the YAML or JSON file that describes a running cluster. */
+
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseServer, systemErrorCode, textOfFile } from "@chronik/common";
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import { parse } from "yaml";
 import type { Command } from "../chronik-command.ts";
 import type { NodeCommand } from "../scenario/scenario.ts";

@@ -1,6 +1,6 @@
 import { nodeClock } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import { note } from "../note.ts";
-import { formatBytes } from "../status/status-lines.ts";
 
 const INTERVAL_MS = 5000;
 

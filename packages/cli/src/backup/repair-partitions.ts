@@ -1,11 +1,12 @@
 /** Runs the RepairBackup operation on many partitions. Their leaders do the work. */
+
 import { randomUUID } from "node:crypto";
 import type { OffsetRange } from "@chronik/backup";
 import { type Cluster, comparePartitions, findPartitions, keyOf, withRetries } from "@chronik/client";
 import { counted } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import type { ResponseOf } from "@chronik/kafka-protocol";
 import { discardDeletedTopics, REPAIR_GAPS_MAX, repairBackup } from "@chronik/kafka-protocol/internal";
-import { formatBytes } from "../status/status-lines.ts";
 import { BackupFailure, pollBackup } from "./backup-request.ts";
 import { occasionalNotes } from "./progress.ts";
 

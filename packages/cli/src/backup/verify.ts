@@ -13,9 +13,9 @@ import {
 import { withStore } from "@chronik/backup/node";
 import { keyOf } from "@chronik/client";
 import { counted } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { formatBytes } from "../status/status-lines.ts";
 import { locate, type PointFlags, type SourceFlags } from "./backup-commands.ts";
 import { byteProgress, retryNotes } from "./progress.ts";
 import { type Checkpoint, CheckpointFile } from "./verify-checkpoint.ts";

@@ -1,8 +1,8 @@
 import { ClientError, type Cluster, electPartitionLeaders, keyOf, MoveThrottle, withRetries } from "@chronik/client";
+import { formatBytes } from "@chronik/diagnostics";
 import { type ConfirmFlags, type ConfirmOptions, confirm } from "../confirm.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { formatBytes } from "../status/status-lines.ts";
 import type { CommandFlags } from "../with-cluster.ts";
 import { type PartitionLayout, readLayout, readNodes, readPartitions } from "./layout.ts";
 import { MOVE_DEFAULTS } from "./move-defaults.ts";

@@ -1,10 +1,10 @@
 import { addedReplicas, type Cluster, keyOf, listReassignments, reportedFault, reportedStall } from "@chronik/client";
 import { counted } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import type { ConfirmFlags } from "../confirm.ts";
 import { confirm } from "../confirm.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { formatBytes } from "../status/status-lines.ts";
 import { type Columns, printTable, table } from "../table.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { cancel, countHiddenMoves, previewCancellation } from "./cancellation.ts";

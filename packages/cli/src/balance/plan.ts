@@ -8,8 +8,8 @@ import {
   type Reassignment,
 } from "@chronik/client";
 import { counted } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import { type JsonFlag, type Output, printOutcome } from "../output.ts";
-import { formatBytes } from "../status/status-lines.ts";
 import { table } from "../table.ts";
 import type { Layout, NodeLayout, Partitions } from "./layout.ts";
 import { progressOf, sum } from "./move-progress.ts";

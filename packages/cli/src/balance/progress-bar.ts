@@ -1,6 +1,6 @@
 import { nodeClock } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import type { JsonFlag, Output } from "../output.ts";
-import { formatBytes } from "../status/status-lines.ts";
 
 export interface Progress {
   readonly moves: number;

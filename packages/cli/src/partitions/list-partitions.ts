@@ -1,10 +1,10 @@
 import { ClientError, type Cluster, findPartitions, keyOf, type ReplicaSizes, readReplicaSizes } from "@chronik/client";
+import { formatBytes } from "@chronik/diagnostics";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { noteOfflineDeletedTopics } from "../backup/waiting-topics.ts";
 import { note } from "../note.ts";
 import type { Output } from "../output.ts";
 import { partitionsOf } from "../status/replicas.ts";
-import { formatBytes } from "../status/status-lines.ts";
 import { printTable } from "../table.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 

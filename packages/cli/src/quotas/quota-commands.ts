@@ -1,10 +1,10 @@
 import { ClientError, changeQuotas, listQuotas, type Quota, type QuotaEntity, quotaEntityName } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import { parseByteRate } from "../byte-rate.ts";
 import type { ConfirmFlags } from "../confirm.ts";
 import { DRY_RUN, previewAndApply } from "../destructive-change.ts";
 import type { Output } from "../output.ts";
-import { formatBytes } from "../status/status-lines.ts";
 import { type Columns, printTable } from "../table.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 

@@ -1,4 +1,5 @@
 import { counted } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import type { ClusterStatus, NodeStatus, QuorumStatus } from "./cluster-status.ts";
 import { isHiddenOutOfSync } from "./hidden-topics.ts";
 import { named } from "./problems.ts";
@@ -144,12 +145,4 @@ function groupsText({ groups, partitions }: ClusterStatus): string {
   if (late.length === 0) return groups.length === 0 ? count : `${count}, no lag`;
   const worst = late.slice(0, GROUPS_MAX).map(({ group, lag }) => `${group} (${lag})`);
   return `${count}, ${late.length} with lag: ${worst.join(", ")}${late.length > GROUPS_MAX ? ", …" : ""}`;
-}
-
-const UNITS = ["bytes", "KiB", "MiB", "GiB", "TiB", "PiB"];
-
-export function formatBytes(bytes: number): string {
-  const power = Math.min(UNITS.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
-  const value = bytes / 1024 ** power;
-  return `${value >= 10 || power === 0 ? Math.round(value) : value.toFixed(1)} ${UNITS[power]}`;
 }

@@ -16,5 +16,5 @@ export { markControllers } from "../status/controllers.ts";
 export { readLogDirs } from "../status/log-dirs.ts";
 export { problemsOf } from "../status/problems.ts";
 export type { StatusFlags } from "../status/status.ts";
-export { formatBytes, statusLines } from "../status/status-lines.ts";
+export { statusLines } from "../status/status-lines.ts";
 export { type ClusterFlags, withCluster } from "../with-cluster.ts";

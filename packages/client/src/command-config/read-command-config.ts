@@ -1,5 +1,5 @@
 import { type Address, readPropertiesFile, type Setting, UsageError } from "@chronik/common";
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { type BootstrapServer, PROTOCOLS, parseBootstrapServers } from "./bootstrap-servers.ts";
 import { KNOWN_PROPERTIES, UNSUPPORTED_PROPERTIES } from "./known-properties.ts";

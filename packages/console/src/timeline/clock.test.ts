@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Clock, formatDuration } from "./clock.ts";
+import { Clock } from "./clock.ts";
 
 const utc = new Clock({ isWallClock: true }, { isUtc: true });
 const threeMs = Date.UTC(2026, 11, 24, 15);
@@ -35,14 +35,4 @@ test("a run without wall-clock time counts from its start", () => {
     "2.0 s",
   ]);
   expect(clock.exact(1234.5678)).toBe("1.235 s");
-});
-
-test("durations use a suitable unit", () => {
-  expect([0.25, 250, 12_340, 240_000, 9_000_000].map(formatDuration)).toEqual([
-    "0.3 ms",
-    "250 ms",
-    "12.3 s",
-    "4 min",
-    "2.5 h",
-  ]);
 });

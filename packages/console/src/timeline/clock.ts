@@ -91,11 +91,3 @@ export class Clock {
 function two(number: number): string {
   return String(number).padStart(2, "0");
 }
-
-/** `250 ms`, `12.3 s`, `4 min`. */
-export function formatDuration(ms: number): string {
-  if (ms < SECOND) return `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`;
-  if (ms < 2 * MINUTE) return `${Number((ms / SECOND).toFixed(1))} s`;
-  if (ms < 2 * HOUR) return `${Math.round(ms / MINUTE)} min`;
-  return `${Number((ms / HOUR).toFixed(1))} h`;
-}

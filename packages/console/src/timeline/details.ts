@@ -1,4 +1,5 @@
-import { type Clock, formatDuration } from "./clock.ts";
+import { formatDuration } from "@chronik/diagnostics";
+import type { Clock } from "./clock.ts";
 import { html } from "./elements.ts";
 import { KIND_STYLES } from "./kinds.ts";
 import type { Spot } from "./plot.ts";

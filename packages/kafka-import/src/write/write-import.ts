@@ -1,8 +1,8 @@
 import { nodeClock } from "@chronik/common";
+import { formatBytes } from "@chronik/diagnostics";
 import { nodeDisk as disk, nodeTimers as timers } from "@chronik/wal/node";
 import { ImportRejectedError } from "../import-rejected-error.ts";
 import type { ImportPlan } from "../plan/plan-import.ts";
-import { sizeText } from "../text.ts";
 import { FilePlacer } from "./file-placer.ts";
 import { type ImportedLogs, importLogs } from "./import-logs.ts";
 import { syncTree } from "./sync-tree.ts";
@@ -36,7 +36,7 @@ export async function writeImport(plan: ImportPlan, onProgress: (message: string
 function requireFreeSpace({ copiedBytesMax, freeBytes, path }: ImportPlan): void {
   if (copiedBytesMax <= freeBytes) return;
   throw new ImportRejectedError(
-    `up to ${sizeText(copiedBytesMax)} must be copied, but only ${sizeText(freeBytes)} is free for ${path}: ` +
+    `up to ${formatBytes(copiedBytesMax)} must be copied, but only ${formatBytes(freeBytes)} is free for ${path}: ` +
       "free some space, or choose a directory on another disk with --data",
   );
 }
@@ -49,6 +49,6 @@ function progressReporter(totalBytes: number, report: (message: string) => void)
     const nowMs = nodeClock.monotonicMs();
     if (nowMs - reportedMs < PROGRESS_INTERVAL_MS) return;
     reportedMs = nowMs;
-    report(`read ${sizeText(readBytes)} of ${sizeText(totalBytes)}`);
+    report(`read ${formatBytes(readBytes)} of ${formatBytes(totalBytes)}`);
   };
 }

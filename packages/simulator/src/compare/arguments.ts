@@ -1,7 +1,8 @@
 /** The command line of `chronik-simulate`. */
+
 import { basename, dirname, parse, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import type { EntryOptions, TopicOptions } from "../service/types.ts";
 import type { FixedResponse } from "./types.ts";
 

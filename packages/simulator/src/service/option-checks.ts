@@ -1,6 +1,7 @@
 /** Checks the values of options. Each function throws a `TypeError` that names the option. */
+
 import { inspect } from "node:util";
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 
 export function checkNames(path: string, options: object, known: readonly string[]): void {
   expect(isObject(options), path, `an object with ${known.join(", ")}`, options);

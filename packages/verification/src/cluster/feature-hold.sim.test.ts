@@ -148,7 +148,7 @@ describe("an upgrade without a hold", () => {
     client.createTopic("u");
     client.produceAcked("u", ["b"]);
     expect(alter(TOPIC, "t", { name: "retention.ms", value: "-1" })).toBe(errorCodes.NONE);
-    expect(note()).toMatchObject({ isProblem: false, advice: expect.stringMatching(/for another \d+ seconds/) });
+    expect(note()).toMatchObject({ isProblem: false, advice: expect.stringMatching(/for another [\d.]+ s,/) });
     rollBack();
     restart(NEW, 1, 2, 3);
     expect(finalize().errorCode).toBe(errorCodes.NONE);

@@ -1,4 +1,5 @@
 /* Checks of option objects. */
+import { isSimilar } from "@chronik/diagnostics";
 import { requireFunction, requireObject, wrongNumber, wrongType } from "./values.ts";
 
 /** The valid values of a numeric option. */
@@ -82,32 +83,4 @@ export function requireOptionalBoolean(name: string, value: unknown): void {
 function isTuning(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return typeof value === "number";
   return Object.values(value).length > 0 && Object.values(value).every((each) => typeof each === "number");
-}
-
-/**
- * Whether two names have the same words, apart from words such as "max", or differ by a typo.
- *
- * @param typosMax By default none for a short name, because one edit often turns it into an unrelated word.
- */
-export function isSimilar(given: string, name: string, typosMax = Math.min(Math.floor(name.length / 5), 2)): boolean {
-  return wordsOf(given) === wordsOf(name) || isWithinEdits(given.toLowerCase(), name.toLowerCase(), typosMax);
-}
-
-function wordsOf(name: string): string {
-  const words = name.split(/[._-]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
-  return words
-    .filter((word) => !["max", "min", "ms", "is"].includes(word))
-    .sort()
-    .join();
-}
-
-/** An edit inserts, removes or replaces a character, or swaps two adjacent ones. */
-function isWithinEdits(left: string, right: string, edits: number): boolean {
-  if (left === right) return true;
-  if (left[0] === right[0]) return isWithinEdits(left.slice(1), right.slice(1), edits);
-  if (edits === 0) return false;
-  const skipping = (ofLeft: number, ofRight: number): boolean =>
-    isWithinEdits(left.slice(ofLeft), right.slice(ofRight), edits - 1);
-  const isSwap = left[0] === right[1] && left[1] === right[0];
-  return skipping(1, 0) || skipping(0, 1) || skipping(1, 1) || (isSwap && skipping(2, 2));
 }

@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import { NODE_CONFIG_SYNONYMS } from "@chronik/broker/internal";
 import { type Columns, type Output, printTable } from "@chronik/cli";
 import { UsageError, visible } from "@chronik/common";
-import { nearestName } from "@chronik/kafka-protocol/internal";
+import { nearestName } from "@chronik/diagnostics";
 import { loadConfig } from "../../config/load.ts";
 import { configSourcesOf, type StartFlags } from "../flags.ts";
 import { type ListedSetting, listSettings } from "./listed-settings.ts";

@@ -156,7 +156,7 @@ describe("imported data", () => {
 
   it("is summarized before the import, with the differences from Kafka", async () => {
     expect(await run({ dryRun: true })).toBe(0);
-    expect(printed()).toMatch(/Kafka broker 1\n {2}11 topics, 16 partitions, .* KB; 2 consumer groups\n/);
+    expect(printed()).toMatch(/Kafka broker 1\n {2}11 topics, 16 partitions, .* KiB; 2 consumer groups\n/);
     expect(printed()).toMatch(/1 open transaction \(open\): aborted when the producer restarts, or 600 s after/);
     expect(printed()).toMatch(/preallocate \(transactions\): Accepted for compatibility but has no effect/);
     expect(printed()).toMatch(/client metrics subscriptions \(clients\): Chronik does not collect client metrics/);

@@ -1,4 +1,5 @@
 /** `chronik restore --from`. The directory gets its identity last, so that no node starts from a partial restore. */
+
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -25,7 +26,6 @@ import {
   byteProgress,
   type ConfirmFlags,
   confirm,
-  formatBytes,
   type JsonFlag,
   type Output,
   printOutcome,
@@ -34,6 +34,7 @@ import {
 } from "@chronik/cli";
 import { counted, nodeClock, shellWord, systemErrorCode, UsageError } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
+import { formatBytes } from "@chronik/diagnostics";
 import { syncTree } from "@chronik/kafka-import";
 import { nodeDisk } from "@chronik/wal/node";
 import { realPrefixOf } from "../../data-dir/real-path.ts";

@@ -53,7 +53,7 @@ describe("a node whose clock differs from most others' by more than a minute", (
   it.each([
     [400 * DAY_MS, "400 days ahead of"],
     [-400 * DAY_MS, "400 days behind"],
-    [90_000, "90 seconds ahead of"],
+    [90_000, "90 s ahead of"],
   ])("uses their time, deletes nothing, and logs once: %i ms", (skewMs, difference) => {
     const { turns, skews, state, observed: logged } = cluster(skewMs, 0, 0);
     expect(state()).toEqual([0, false]);

@@ -1,4 +1,4 @@
-import { formatDuration } from "../../format-duration.ts";
+import { formatDuration } from "@chronik/diagnostics";
 import type { Clock, Logger } from "../../ports.ts";
 
 /** Clocks within this difference agree. */
@@ -144,7 +144,7 @@ export class ClusterClock implements Clock {
       this.#logger.info("the clock of this machine agrees with the other nodes again");
     } else if (this.#fault === "wrong") {
       SIMULATION: globalThis.chronikSometimes?.("the clock of a node is wrong");
-      const difference = `${formatDuration(aheadMs)} ${aheadMs > 0 ? "ahead of" : "behind"} the other nodes`;
+      const difference = `${formatDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? "ahead of" : "behind"} the other nodes`;
       this.#logger.error(`the clock of this machine is wrong: ${difference}; using their time instead`, { aheadMs });
     } else {
       this.#logger.error("the clocks of the nodes differ, and no majority of them agrees; using the latest one", {

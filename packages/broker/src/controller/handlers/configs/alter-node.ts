@@ -1,5 +1,5 @@
+import { nearestName } from "@chronik/diagnostics";
 import { errorCodes } from "@chronik/kafka-protocol";
-import { nearestName } from "@chronik/kafka-protocol/internal";
 import {
   AWAIT_REPLICAS,
   CORDONED_LOG_DIRS,

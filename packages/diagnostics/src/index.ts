@@ -1,0 +1,2 @@
+export { formatBytes, formatDuration } from "./quantities.ts";
+export { editDistance, isSimilar, nearestName } from "./spelling.ts";
