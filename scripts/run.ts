@@ -182,19 +182,19 @@ const commands: Record<string, () => void> = {
       security: "tools/compat/security/main.ts",
       import: "tools/compat/import/main.ts",
       admin: "tools/compat/admin.ts",
-      schemas: "tools/compat/schemas/main.mjs",
+      schemas: "tools/compat/schemas/main.ts",
     };
-    if (!Object.hasOwn(programs, rest[0] ?? "")) return foreground(join(root, "tools/compat/clients/main.mjs"), rest);
     turbo("build", "--filter=@chronik/server");
-    runSource(programs[rest[0]!]!, rest.slice(1));
+    if (Object.hasOwn(programs, rest[0] ?? "")) runSource(programs[rest[0]!]!, rest.slice(1));
+    else runSource("tools/compat/clients/main.ts", rest);
   },
   simulation() {
     turbo("build", "--filter=@chronik/simulator");
-    foreground(join(root, "tools/compat/simulation/main.mjs"), rest);
+    foreground(join(root, "tools/compat/simulation/main.ts"), rest);
   },
   producers() {
     turbo("build", "--filter=@chronik/simulator");
-    foreground(join(root, "tools/compat/producers/main.mjs"), rest);
+    foreground(join(root, "tools/compat/producers/main.ts"), rest);
   },
   queue() {
     runSource("tools/compat/queue-seeds.ts", rest);
@@ -209,11 +209,11 @@ const commands: Record<string, () => void> = {
     foreground(join(root, "tools/checks/console.ts"), rest);
   },
   runtimes() {
-    foreground(join(root, "tools/compat/runtimes/main.mjs"), rest);
+    foreground(join(root, "tools/compat/runtimes/main.ts"), rest);
   },
   windows() {
     turbo("build", "--filter=@chronik/server");
-    foreground(join(root, "tools/compat/windows/main.mjs"), rest);
+    foreground(join(root, "tools/compat/windows/main.ts"), rest);
   },
   tests() {
     foreground(join(root, "tools/checks/all-tests.ts"), rest);
@@ -244,7 +244,7 @@ const commands: Record<string, () => void> = {
     run("pnpm", ["--filter", "@chronik/raft-core", "exec", "size-limit"]);
   },
   "raft:runtimes"() {
-    run("node", [join(root, "tools/compat/raft-runtimes.mjs"), ...rest]);
+    run("node", [join(root, "tools/compat/raft-runtimes.ts"), ...rest]);
   },
   bench() {
     bench(...rest);

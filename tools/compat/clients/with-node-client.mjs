@@ -1,5 +1,6 @@
 // Usage: node with-node-client.mjs <options as JSON>. Produces with an idempotent producer until `stopFile` exists,
 // then reads the topic in a consumer group. Exits with code 1 unless it has each acknowledged record once and in order.
+// This is JavaScript, because the client and its types are installed only in the user's project.
 import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 

@@ -34,6 +34,6 @@ test("no cached task is reused on another version of Node.js", () => {
 });
 
 test("verify runtimes rejects an unknown runtime", () => {
-  const { status, stderr } = spawnSync(process.execPath, [join(import.meta.dirname, "main.mjs"), "--only", "node22"]);
+  const { status, stderr } = spawnSync(process.execPath, [join(import.meta.dirname, "main.ts"), "--only", "node22"]);
   expect([status, String(stderr)]).toEqual([2, expect.stringContaining("unknown runtime node22")]);
 });

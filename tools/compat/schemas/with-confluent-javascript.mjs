@@ -1,5 +1,6 @@
-// Runs one case with @confluentinc/schemaregistry. See `clients.mjs` for the input and output.
-import { requireClient, roundTrip, testCase } from "./round-trip.mjs";
+// Runs one case with @confluentinc/schemaregistry. See `clients.ts` for the input and output.
+// This is JavaScript, because the client and its types are installed only when the check runs.
+import { requireClient, roundTrip, testCase } from "./round-trip.ts";
 
 const confluent = requireClient("@confluentinc/schemaregistry");
 const { createFileRegistry, fromJson } = requireClient("@bufbuild/protobuf");

@@ -1,5 +1,6 @@
-// Runs one case with @kafkajs/confluent-schema-registry. See `clients.mjs` for the input and output.
-import { requireClient, roundTrip, testCase } from "./round-trip.mjs";
+// Runs one case with @kafkajs/confluent-schema-registry. See `clients.ts` for the input and output.
+// This is JavaScript, because the client and its types are installed only when the check runs.
+import { requireClient, roundTrip, testCase } from "./round-trip.ts";
 
 const { SchemaRegistry } = requireClient("@kafkajs/confluent-schema-registry");
 const { registry: host, type, subject, reference } = testCase;

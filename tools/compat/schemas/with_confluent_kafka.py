@@ -1,4 +1,4 @@
-"""Runs one case with confluent-kafka's serializers. See clients.mjs for the input and output."""
+"""Runs one case with confluent-kafka's serializers. See clients.ts for the input and output."""
 
 import json
 import sys

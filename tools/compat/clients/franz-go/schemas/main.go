@@ -1,4 +1,4 @@
-// Runs one case with franz-go's sr package. See tools/compat/schemas/clients.mjs for the input and output.
+// Runs one case with franz-go's sr package. See tools/compat/schemas/clients.ts for the input and output.
 package main
 
 import (
