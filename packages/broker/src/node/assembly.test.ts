@@ -6,8 +6,8 @@ import { SimNode } from "../testing/sim-node.ts";
 import { assemblyOf } from "./broker-node.ts";
 
 const ORDER = [
-  ...["stopLease", "backup", "registration", "diskReport", "controller", "featureUpgrade", "quorum", "clocks"],
-  ...["ticker", "leaderWatch", "groups", "transactions", "deadLetters", "store", "coordinator", "scheduler"],
+  ...["backup", "registration", "controller", "featureUpgrade"],
+  ...["ticker", "groups", "transactions", "deadLetters", "store", "coordinator", "scheduler"],
   ...["appender", "schemaLog", "scrubber", "replicas", "metadata", "changeLog", "loop"],
 ];
 
@@ -60,12 +60,12 @@ it("a node has a handler for every peer request, whose kind fits a byte", () => 
 
 it("a node that is shut down while it starts Raft starts nothing further", () => {
   const onEvent = vi.fn().mockImplementationOnce(() => {
-    vi.spyOn(assemblyOf(sim.node)!.voting.clocks, "start");
+    vi.spyOn(assemblyOf(sim.node)!.voting.clocks, "run");
     sim.node.shutdown(() => {});
   });
   const sim: SimNode = new SimNode({ seed: 1, ports: { onEvent } });
   // It never registers.
   expect(() => sim.start()).toThrow();
   expect(onEvent).toHaveBeenCalled();
-  expect(assemblyOf(sim.node)!.voting.clocks.start).not.toHaveBeenCalled();
+  expect(assemblyOf(sim.node)!.voting.clocks.run).not.toHaveBeenCalled();
 });

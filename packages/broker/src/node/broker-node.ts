@@ -178,8 +178,7 @@ export class BrokerNode {
     // A single node has just become the leader, and the owner may have shut it down from its logger or listener.
     if (this.#isStopped) return;
     elections.ticker.start();
-    voting.quorum.start();
-    voting.clocks.start();
+    voting.start();
   }
 
   /** Handles a Raft message. `clusterInstanceId` is the sender's; see `PeerNetwork.setClusterInstanceId`. */

@@ -159,8 +159,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a node does not report its full disk, so its partitions reject records",
     package: "broker",
-    find: "    if (reported === this.#diskFull) return;",
-    replace: "    if (reported === this.#diskFull || this.#diskFull) return;",
+    find: "    return reported === this.#diskFull ? null",
+    replace: "    return reported === this.#diskFull || this.#diskFull ? null",
     test: {
       file: "packages/verification/src/cluster/full-disks.sim.test.ts",
       name: "on the leader: leadership moves, and the node rejoins once it has free space",

@@ -1,4 +1,5 @@
 import { errorCodes } from "@chronik/kafka-protocol";
+import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import { LEVELS } from "../../metadata/feature-level.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
@@ -10,6 +11,7 @@ function setup() {
   const metadata = new FakeMetadata();
   metadata.cluster.register(1, 2).topicOn(1, 2);
   const time = new VirtualTime();
+  const scope = new Scope(time);
   const logger = new FakeLogger();
   const leads = () => metadata.cluster.partition().leader === 1;
   const report = new DiskReport({
@@ -17,14 +19,14 @@ function setup() {
     incarnation: metadata.cluster.node(1).incarnation,
     metadata,
     clock: time,
-    timers: time,
+    scope,
     logger,
     ledCount: () => (leads() ? 1 : 0),
   });
   const logged = (diskFull: boolean) => [
     { kind: "setDiskFull", nodeId: 1, nodeEpoch: metadata.cluster.node(1).nodeEpoch, diskFull },
   ];
-  return { metadata, time, logger, report, logged };
+  return { metadata, time, scope, logger, report, logged };
 }
 
 describe("disk state reports", () => {
@@ -108,12 +110,12 @@ describe("disk state reports", () => {
     expect(metadata.proposed).toEqual(logged(true));
   });
 
-  it("reports nothing after stop", () => {
-    const { metadata, time, report } = setup();
+  it("reports nothing after its scope has closed", () => {
+    const { metadata, time, scope, report } = setup();
     report.changed(true);
     metadata.commit();
     report.changed(false);
-    report.stop();
+    scope.close();
     report.changed(true);
     time.advance(10_000);
     expect([metadata.proposed, metadata.listenerCount]).toEqual([[], 0]);

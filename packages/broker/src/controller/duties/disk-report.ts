@@ -1,9 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
-import type { CommandResult, Metadata, SetDiskFull } from "../../metadata/index.ts";
-import { LEVELS } from "../../metadata/index.ts";
-import type { Clock, Logger, Timers } from "../../ports.ts";
+import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
+import type { Metadata, SetDiskFull } from "../../metadata/index.ts";
+import { LEVELS, propose } from "../../metadata/index.ts";
+import type { Clock, Logger } from "../../ports.ts";
 
 /**
  * How long the disk must have free space before the node rejoins. Doubles each time the disk fills again soon after.
@@ -21,7 +21,7 @@ export interface DiskReportOptions {
   readonly incarnation: string;
   readonly metadata: Metadata;
   readonly clock: Clock;
-  readonly timers: Timers;
+  readonly scope: Scope;
   readonly logger: Logger;
   /** Number of partitions that this node currently leads. */
   readonly ledCount: () => number;
@@ -39,40 +39,29 @@ export interface DiskReportOptions {
  */
 export class DiskReport {
   readonly #options: DiskReportOptions;
-  readonly #unsubscribe: () => void;
+  readonly #rejoining: TaskSlot;
+  readonly #reporting: TaskSlot;
   /** The value that the image should have. */
   #diskFull = false;
   #rejoinDelayMs = REJOIN_DELAY_MS_MIN;
   /** When the desired value last changed to "not full". */
   #rejoinedMs = Number.NEGATIVE_INFINITY;
-  #proposing = false;
-  #rejoinTimer: TimerHandle | null = null;
-  #retryTimer: TimerHandle | null = null;
-  #stopped = false;
 
   constructor(options: DiskReportOptions) {
+    const { scope, metadata } = options;
     this.#options = options;
-    this.#unsubscribe = options.metadata.onChange(() => this.#report());
+    this.#rejoining = new TaskSlot(scope);
+    this.#reporting = new TaskSlot(scope);
+    scope.onEnd(metadata.onChange(() => this.#reconcile()));
   }
 
   /** Called when the disk becomes full or has free space again. */
   changed(diskFull: boolean): void {
-    if (this.#stopped) return;
-    this.#rejoinTimer?.cancel();
-    if (!diskFull) {
-      this.#rejoinTimer = this.#options.timers.set(this.#rejoinDelayMs, () => this.#rejoin());
-      return;
-    }
+    if (!diskFull) return this.#rejoining.start(this.#rejoin());
+    this.#rejoining.cancel();
     if (!this.#diskFull) this.#backOff();
     this.#diskFull = true;
-    this.#report();
-  }
-
-  stop(): void {
-    this.#stopped = true;
-    this.#unsubscribe();
-    this.#rejoinTimer?.cancel();
-    this.#retryTimer?.cancel();
+    this.#reconcile();
   }
 
   #backOff(): void {
@@ -80,40 +69,39 @@ export class DiskReport {
     this.#rejoinDelayMs = isStable ? REJOIN_DELAY_MS_MIN : Math.min(2 * this.#rejoinDelayMs, REJOIN_DELAY_MS_MAX);
   }
 
-  #rejoin(): void {
+  *#rejoin(): Task {
+    yield* sleep(this.#rejoinDelayMs);
     this.#diskFull = false;
     this.#rejoinedMs = this.#options.clock.monotonicMs();
-    this.#report();
+    this.#reconcile();
   }
 
-  #report(): void {
-    if (this.#stopped || this.#proposing || this.#retryTimer !== null) return;
+  #reconcile(): void {
+    this.#reporting.startIfIdle(this.#report());
+  }
+
+  *#report(): Task {
+    const { metadata, logger } = this.#options;
+    for (let command = this.#nextCommand(); command !== null; command = this.#nextCommand()) {
+      const { error, message } = yield* propose(metadata, command, { timeoutMs: PROPOSAL_TIMEOUT_MS });
+      // Another process has registered as this node and now reports the disk state.
+      if (error === errorCodes.STALE_BROKER_EPOCH) return;
+      if (error === errorCodes.NONE) this.#log(command.diskFull);
+      else {
+        logger.warn("cannot report to the controller whether the disk is full; retrying", { error, reason: message });
+        yield* sleep(RETRY_MS);
+      }
+    }
+  }
+
+  /** Returns null if there is nothing to report. */
+  #nextCommand(): SetDiskFull | null {
     const { nodeId, incarnation, metadata } = this.#options;
     const { nodes, featureLevel } = metadata.image;
     const node = nodes.get(nodeId);
-    if (node?.incarnation !== incarnation || featureLevel < LEVELS.accidents) return;
+    if (node?.incarnation !== incarnation || featureLevel < LEVELS.accidents) return null;
     const { nodeEpoch, diskFull: reported = false } = node;
-    if (reported === this.#diskFull) return;
-    this.#proposing = true;
-    const command: SetDiskFull = { kind: "setDiskFull", nodeId, nodeEpoch, diskFull: this.#diskFull };
-    metadata.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, (result) => this.#decided(command, result));
-  }
-
-  #decided({ diskFull }: SetDiskFull, { error, message }: CommandResult): void {
-    this.#proposing = false;
-    if (this.#stopped) return;
-    if (error === errorCodes.NONE) {
-      this.#log(diskFull);
-      return this.#report();
-    }
-    // Another process has registered as this node and now reports the disk state.
-    if (error === errorCodes.STALE_BROKER_EPOCH) return;
-    const { logger, timers } = this.#options;
-    logger.warn("cannot report to the controller whether the disk is full; retrying", { error, reason: message });
-    this.#retryTimer = timers.set(RETRY_MS, () => {
-      this.#retryTimer = null;
-      this.#report();
-    });
+    return reported === this.#diskFull ? null : { kind: "setDiskFull", nodeId, nodeEpoch, diskFull: this.#diskFull };
   }
 
   #log(diskFull: boolean): void {

@@ -1,5 +1,6 @@
 import { array, Codec, int32, string, uint16 } from "@chronik/kafka-protocol";
 import type { Status } from "@chronik/raft-core";
+import { Scope } from "@chronik/wal/internal";
 import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { expect, it } from "vitest";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
@@ -34,6 +35,7 @@ const REQUEST: Introduction = {
 /** Node 1 queries two 0.1.0 nodes that respond with `rejection`. Returns each set of initial voters that it chooses. */
 function asked(rejection: string | null): (readonly number[])[] {
   const scheduler = new SimScheduler(new SeededRandom(1));
+  const scope = new Scope({ set: scheduler.timers.set, defer: scheduler.defer });
   const decisions: (readonly number[])[] = [];
   const introduction = (): Introduction => ({ ...REQUEST, bootstraps: true });
   const bootstrap = new ClusterBootstrap({
@@ -54,12 +56,12 @@ function asked(rejection: string | null): (readonly number[])[] {
       },
     },
     clock: { monotonicMs: () => scheduler.nowMs(), nowMs: () => 0 },
-    timers: { set: scheduler.timers.set, defer: scheduler.defer },
+    scope,
     logger: new RecordingLogger(),
   });
   bootstrap.start();
   scheduler.advance(3000);
-  bootstrap.stop();
+  scope.close();
   return decisions;
 }
 

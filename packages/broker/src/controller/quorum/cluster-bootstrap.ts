@@ -17,10 +17,10 @@
  */
 import { ProtocolError } from "@chronik/kafka-protocol";
 import type { MessageLoop, NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
 import { ALLOW_ANONYMOUS, type BootstrapPolicy } from "../../config/index.ts";
 import { NO_NODE } from "../../metadata/index.ts";
-import type { Address, Clock, Logger, PeerNetwork, Timers } from "../../ports.ts";
+import type { Address, Clock, Logger, PeerNetwork } from "../../ports.ts";
 import {
   type Introduction,
   type IntroductionResponse,
@@ -57,7 +57,7 @@ export interface ClusterBootstrapOptions {
   readonly loop: Pick<MessageLoop, "status" | "setInitialVoters" | "campaign">;
   readonly network: Pick<PeerNetwork, "ask">;
   readonly clock: Clock;
-  readonly timers: Timers;
+  readonly scope: Scope;
   readonly logger: Logger;
 }
 
@@ -77,8 +77,8 @@ export class ClusterBootstrap {
   readonly #inFlight = new Set<NodeId>();
   /** Nodes that accept connections but do not respond yet. */
   readonly #starting = new Set<NodeId>();
+  readonly #checks: TaskSlot;
   #decision: "undecided" | "bootstraps" | "joins" = "undecided";
-  #timer: TimerHandle | null = null;
   #startedMs = 0;
   /** Since when a majority has been available; null while there is none. */
   #majoritySinceMs: number | null = null;
@@ -86,13 +86,14 @@ export class ClusterBootstrap {
 
   constructor(options: ClusterBootstrapOptions) {
     this.#options = options;
+    this.#checks = new TaskSlot(options.scope);
     const { nodeId } = options.introduction();
     this.#others = [...options.voters.keys()].filter((voter) => voter !== nodeId);
   }
 
   /** Whether this node has yet to decide between bootstrapping and joining. */
   get isUndecided(): boolean {
-    return this.#timer !== null && this.#decision === "undecided";
+    return this.#checks.isRunning && this.#decision === "undecided";
   }
 
   /** Why this node does not start a cluster yet, and what the operator can do; null once it has decided. */
@@ -142,17 +143,12 @@ export class ClusterBootstrap {
 
   start(): void {
     this.#startedMs = this.#options.clock.monotonicMs();
-    this.#check();
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
+    this.#checks.start(this.#run());
   }
 
   /** Called on a request from another initial voter, which implies that its log is empty. */
   askedBy(voter: Introduction): void {
-    if (this.#timer === null || !this.#others.includes(voter.nodeId)) return;
+    if (!this.#checks.isRunning || !this.#others.includes(voter.nodeId)) return;
     this.#onResponse(voter.nodeId, knowledgeOfEmpty(voter, this.#options.introduction()));
   }
 
@@ -164,19 +160,25 @@ export class ClusterBootstrap {
    */
   calledBy(node: NodeId, address: Address | null): void {
     const { voters, clock } = this.#options;
-    if (this.#timer === null || voters.has(node)) return;
+    if (!this.#checks.isRunning || voters.has(node)) return;
     // It may be another initial voter, for which the policy decides.
     if (node === NO_NODE && this.#others.length > 0) return;
     const known = address ?? this.#callers.get(node)?.address ?? null;
     this.#callers.set(node, { address: known, atMs: clock.monotonicMs() });
   }
 
+  *#run(): Task {
+    for (;;) {
+      const { configurationIndex, lastIndex } = this.#options.loop.status();
+      if (configurationIndex > 0 || (lastIndex > 0 && this.#decision !== "undecided")) return;
+      const delayMs = this.#decision === "undecided" ? INTERVAL_MS : DECIDED_INTERVAL_MS;
+      this.#check();
+      yield* sleep(delayMs);
+    }
+  }
+
   #check(): void {
-    const { loop, timers, voters, clock } = this.#options;
-    const { configurationIndex, lastIndex } = loop.status();
-    if (configurationIndex > 0 || (lastIndex > 0 && this.#decision !== "undecided")) return this.stop();
-    const delayMs = this.#decision === "undecided" ? INTERVAL_MS : DECIDED_INTERVAL_MS;
-    this.#timer = timers.set(delayMs, () => this.#check());
+    const { voters, clock } = this.#options;
     for (const node of this.#others) this.#ask(node, voters.get(node)!);
     for (const [node, { address, atMs }] of this.#callers) {
       const hasLeft = clock.monotonicMs() - atMs >= CALLERS_WAIT_MS && this.#responses.get(node) !== "closed";
@@ -193,7 +195,7 @@ export class ClusterBootstrap {
     this.#inFlight.add(node);
     sendIntroduction(network, address, introduction(), (result) => {
       this.#inFlight.delete(node);
-      if (this.#timer === null) return;
+      if (!this.#checks.isRunning) return;
       try {
         if (result instanceof ProtocolError) throw result;
         if (result instanceof Error) this.#onNoResponse(node, result);
@@ -235,11 +237,11 @@ export class ClusterBootstrap {
   }
 
   #bootstrap(silent: readonly NodeId[]): void {
-    const { loop, voters, logger, timers } = this.#options;
+    const { loop, voters, logger, scope } = this.#options;
     this.#decision = "bootstraps";
     if (!loop.setInitialVoters([...voters.keys()])) return;
     const first = [...voters.keys()].find((voter) => !silent.includes(voter));
-    if (first !== undefined && !this.#others.includes(first)) timers.set(CAMPAIGN_AFTER_MS, () => this.#campaign());
+    if (first !== undefined && !this.#others.includes(first)) scope.run(this.#campaignSoon());
     if (silent.length === 0) return;
     logger.warn(
       `no response from ${nodesText(silent)} within ${INITIAL_VOTERS_WAIT_MS / 1000} s: the remaining voters start a ` +
@@ -249,15 +251,16 @@ export class ClusterBootstrap {
   }
 
   /** Campaigns only if no leader has appeared yet. */
-  #campaign(): void {
+  *#campaignSoon(): Task {
     const { loop } = this.#options;
+    yield* sleep(CAMPAIGN_AFTER_MS);
     if (this.#decision === "bootstraps" && loop.status().lastIndex === 0) loop.campaign();
   }
 
   #join(clusterNodes: readonly NodeId[]): void {
     const { loop, logger } = this.#options;
     if (this.#decision === "joins") return;
-    if (!loop.setInitialVoters([])) return this.stop();
+    if (!loop.setInitialVoters([])) return this.#checks.cancel();
     this.#decision = "joins";
     SIMULATION: globalThis.chronikSometimes?.("an initial voter that lost its disk does not bootstrap");
     logger.warn(

@@ -5,8 +5,8 @@
  */
 import { ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
-import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
+import { type Scope, sleep, type Task } from "@chronik/wal/internal";
+import type { Address, Logger, PeerNetwork } from "../../ports.ts";
 import { type Introduction, type IntroductionResponse, type Rejection, sendIntroduction } from "./peer-requests.ts";
 
 const INTERVAL_MS = 500;
@@ -36,7 +36,7 @@ export interface ClusterFinderOptions {
   /** Called when this node has been permanently removed from the cluster. */
   readonly onRemoved: () => void;
   readonly network: Pick<PeerNetwork, "ask">;
-  readonly timers: Timers;
+  readonly scope: Scope;
   readonly logger: Logger;
 }
 
@@ -49,7 +49,6 @@ const UPGRADE_REQUIRED =
 
 export class ClusterFinder {
   readonly #options: ClusterFinderOptions;
-  #timer: TimerHandle | null = null;
   #lostIntervals = 0;
   #requestCount = 0;
   #loggedRejection: Rejection | null = null;
@@ -62,30 +61,26 @@ export class ClusterFinder {
   }
 
   start(): void {
-    this.#check();
+    this.#options.scope.run(this.#run());
   }
 
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
-  }
-
-  #check(): void {
-    const { timers, leaderIsKnown, hasMembers, hasUnconfirmedAddresses } = this.#options;
-    this.#lostIntervals = leaderIsKnown() ? 0 : this.#lostIntervals + 1;
-    const searches = this.#lostIntervals > (hasMembers() ? ELECTION_WAIT_INTERVALS : 0);
-    this.#timer = timers.set(searches ? SEARCH_INTERVAL_MS : INTERVAL_MS, () => this.#check());
-    if (searches || hasUnconfirmedAddresses()) this.#introduce();
+  *#run(): Task {
+    const { leaderIsKnown, hasMembers, hasUnconfirmedAddresses } = this.#options;
+    for (;;) {
+      this.#lostIntervals = leaderIsKnown() ? 0 : this.#lostIntervals + 1;
+      const searches = this.#lostIntervals > (hasMembers() ? ELECTION_WAIT_INTERVALS : 0);
+      if (searches || hasUnconfirmedAddresses()) this.#introduce();
+      yield* sleep(searches ? SEARCH_INTERVAL_MS : INTERVAL_MS);
+    }
   }
 
   #introduce(): void {
-    const { addresses, introduction, network, logger } = this.#options;
+    const { addresses, introduction, network, scope, logger } = this.#options;
     const known = addresses();
     const address = known[this.#requestCount++ % known.length];
     if (address === undefined) return;
     sendIntroduction(network, address, introduction(), (result) => {
-      // Ignore responses that arrive after stop().
-      if (this.#timer === null) return;
+      if (scope.isClosed) return;
       if (result instanceof ProtocolError)
         logger.warn("invalid response from another node", { reason: result.message });
       else if (result instanceof Error) this.#onFailure(result);

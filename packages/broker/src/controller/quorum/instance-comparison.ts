@@ -11,10 +11,10 @@
  * restarts, and ends only when an operator deletes it. Consumers can still read, to save the records.
  */
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
 import { isSuperseded, SUPERSEDED } from "../../config/index.ts";
-import { ALL_NODES, type Metadata } from "../../metadata/index.ts";
-import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
+import { ALL_NODES, type Metadata, propose } from "../../metadata/index.ts";
+import type { Address, Logger, PeerNetwork } from "../../ports.ts";
 import { type Introduction, type IntroductionResponse, sendIntroduction } from "./peer-requests.ts";
 
 /** Minimum time between two introductions to one node, and the timeout of a proposal. The next contact retries it. */
@@ -33,19 +33,19 @@ export interface InstanceComparisonOptions {
   readonly lastIndex: () => number;
   readonly metadata: Pick<Metadata, "image" | "propose">;
   readonly network: Pick<PeerNetwork, "ask">;
-  readonly timers: Timers;
+  readonly scope: Scope;
   readonly logger: Logger;
 }
 
 export class InstanceComparison {
   readonly #options: InstanceComparisonOptions;
-  /** By node, the pause after an introduction, and the address for the next one if it was requested meanwhile. */
-  readonly #pauses = new Map<NodeId, { readonly timer: TimerHandle; next: Address | null }>();
-  #isProposing = false;
-  #isStopped = false;
+  /** The nodes in the pause after an introduction, with the address for the next one if it was requested meanwhile. */
+  readonly #pauses = new Map<NodeId, Address | null>();
+  readonly #yielding: TaskSlot;
 
   constructor(options: InstanceComparisonOptions) {
     this.#options = options;
+    this.#yielding = new TaskSlot(options.scope);
   }
 
   /** Whether this cluster has yielded to another. */
@@ -55,31 +55,25 @@ export class InstanceComparison {
 
   /** Introduces this node to another. If that one has an empty data directory, it learns that the cluster exists. */
   compareWith(node: NodeId, address: Address): void {
-    const { introduction, network, timers } = this.#options;
-    const own = introduction();
-    if (this.#isStopped || own.clusterInstanceId === 0) return;
-    const pause = this.#pauses.get(node);
-    if (pause !== undefined) {
-      // The last introduction may have come before the other node was running, so this one must not be dropped.
-      pause.next = address;
-      return;
-    }
-    const timer = timers.set(INTERVAL_MS, () => {
-      const { next } = this.#pauses.get(node)!;
-      this.#pauses.delete(node);
-      if (next !== null) this.compareWith(node, next);
-    });
-    this.#pauses.set(node, { timer, next: null });
-    sendIntroduction(network, address, own, (response) => {
-      // The network logs unreachable peers.
-      if (this.#isStopped || response instanceof Error || response.rejection !== "apart") return;
-      if (this.#yieldsTo(response)) this.#yield(response.nodeId);
-    });
+    const { introduction, scope } = this.#options;
+    if (introduction().clusterInstanceId === 0) return;
+    // The last introduction may have come before the other node was running, so this one must not be dropped.
+    if (this.#pauses.has(node)) this.#pauses.set(node, address);
+    else scope.run(this.#introduceAndPause(node, address));
   }
 
-  stop(): void {
-    this.#isStopped = true;
-    for (const { timer } of this.#pauses.values()) timer.cancel();
+  *#introduceAndPause(node: NodeId, address: Address): Task {
+    const { introduction, network, scope } = this.#options;
+    this.#pauses.set(node, null);
+    sendIntroduction(network, address, introduction(), (response) => {
+      // The network logs unreachable peers.
+      if (scope.isClosed || response instanceof Error || response.rejection !== "apart") return;
+      if (this.#yieldsTo(response) && !this.isSuperseded) this.#yielding.startIfIdle(this.#yield(response.nodeId));
+    });
+    yield* sleep(INTERVAL_MS);
+    const next = this.#pauses.get(node);
+    this.#pauses.delete(node);
+    if (next) this.compareWith(node, next);
   }
 
   #yieldsTo({ nodeId, knowsSender, isSuperseded: hasYielded, raft }: IntroductionResponse): boolean {
@@ -92,14 +86,11 @@ export class InstanceComparison {
     return isTie ? introduction().nodeId > nodeId : lead > 0;
   }
 
-  #yield(node: NodeId): void {
+  *#yield(node: NodeId): Task {
     const { metadata, logger } = this.#options;
-    if (this.#isProposing || this.isSuperseded) return;
-    this.#isProposing = true;
     const changes = [{ name: SUPERSEDED, operation: "set", value: "true" }] as const;
     const command = { kind: "alterNodeConfigs", nodeId: ALL_NODES, replace: false, changes } as const;
-    metadata.propose(command, { timeoutMs: INTERVAL_MS }, ({ error, message }) => {
-      this.#isProposing = false;
+    yield* propose(metadata, command, { timeoutMs: INTERVAL_MS }, ({ error, message }) => {
       if (error !== 0) return logger.debug(`setting ${SUPERSEDED} failed; retrying`, { reason: message });
       logger.error(
         `this cluster now rejects writes (${SUPERSEDED}=true), because node ${node} belongs to an older cluster with ` +

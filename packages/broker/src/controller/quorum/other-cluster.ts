@@ -4,8 +4,8 @@
  * one to keep.
  */
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
-import type { Logger, Timers } from "../../ports.ts";
+import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
+import type { Logger } from "../../ports.ts";
 import { nodesText } from "./cluster-bootstrap.ts";
 import { connectionIncarnation } from "./incarnation.ts";
 
@@ -19,7 +19,7 @@ export function numericInstanceId(clusterInstanceId: string | undefined): number
 
 export interface OtherClusterOptions {
   readonly clusterId: string;
-  readonly timers: Timers;
+  readonly scope: Scope;
   readonly logger: Logger;
 }
 
@@ -29,11 +29,12 @@ export class OtherCluster {
   readonly #options: OtherClusterOptions;
   /** The directory id of each node in the other cluster. */
   readonly #nodes = new Map<NodeId, string | undefined>();
+  readonly #logging: TaskSlot;
   #loggedCount = 0;
-  #timer: TimerHandle | null = null;
 
   constructor(options: OtherClusterOptions) {
     this.#options = options;
+    this.#logging = new TaskSlot(options.scope);
   }
 
   /**
@@ -53,18 +54,12 @@ export class OtherCluster {
   found(node: NodeId, directoryId: string | undefined): void {
     if (this.has(node, directoryId)) return;
     this.#nodes.set(node, directoryId);
-    this.#timer ??= this.#options.timers.set(LOG_AFTER_MS, () => {
-      this.#timer = null;
-      this.#log();
-    });
+    this.#logging.startIfIdle(this.#logSoon());
   }
 
-  stop(): void {
-    this.#timer?.cancel();
-  }
-
-  #log(): void {
+  *#logSoon(): Task {
     const { clusterId, logger } = this.#options;
+    yield* sleep(LOG_AFTER_MS);
     if (this.#nodes.size === this.#loggedCount) return;
     this.#loggedCount = this.#nodes.size;
     const nodes = [...this.#nodes.keys()].sort((a, b) => a - b);

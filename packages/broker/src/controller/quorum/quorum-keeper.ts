@@ -7,10 +7,10 @@
  */
 import type { MessageLoop, NodeId } from "@chronik/raft-core";
 import { membersOf } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { sleep, type Task, waitAtMost } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
-import { LEVELS } from "../../metadata/index.ts";
-import type { Clock, Logger, Timers } from "../../ports.ts";
+import { LEVELS, propose } from "../../metadata/index.ts";
+import type { Clock, Logger } from "../../ports.ts";
 import { nextStep, type QuorumStep } from "./next-step.ts";
 
 const CHECK_INTERVAL_MS = 200;
@@ -27,54 +27,41 @@ export interface QuorumKeeperOptions {
   /** The directory ids of this node and its connected peers. */
   readonly connected: () => ReadonlyMap<NodeId, string>;
   readonly clock: Clock;
-  readonly timers: Timers;
   readonly logger: Logger;
 }
 
 export class QuorumKeeper {
   readonly #options: QuorumKeeperOptions;
   readonly #unregisteredSinceMs = new Map<NodeId, number>();
-  #timer: TimerHandle | null = null;
-  #proposing = false;
-  #isIdle = false;
+  /** Ends the idle interval. Has no effect at other times. */
+  #wake: () => void = () => {};
 
   constructor(options: QuorumKeeperOptions) {
     this.#options = options;
     options.metadata.onChange(() => this.#wake());
   }
 
-  /** Called once this node leads the Raft group and has applied all earlier entries. */
-  start(): void {
-    this.stop();
-    this.#schedule(CHECK_INTERVAL_MS);
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
-    this.#isIdle = false;
+  /** Runs while this node is the controller. */
+  *run(): Task {
     this.#unregisteredSinceMs.clear();
+    yield* sleep(CHECK_INTERVAL_MS);
+    for (;;) {
+      if (yield* this.#step()) yield* sleep(NEXT_STEP_MS);
+      else if (this.#isCaughtUp()) yield* this.#idle();
+      else yield* sleep(CHECK_INTERVAL_MS);
+    }
   }
 
   onPeerConnected(): void {
     this.#wake();
   }
 
-  #schedule(delayMs: number): void {
-    this.#timer = this.#options.timers.set(delayMs, () => {
-      const isBusy = this.#check();
-      // A step may have ended this node's leadership.
-      if (this.#timer === null) return;
-      this.#isIdle = !isBusy && this.#isCaughtUp();
-      this.#schedule(isBusy ? NEXT_STEP_MS : this.#isIdle ? IDLE_INTERVAL_MS : CHECK_INTERVAL_MS);
+  /** Waits for the idle interval, or for the normal one after a change of the metadata or a new connection. */
+  *#idle(): Task {
+    const isWoken = yield* waitAtMost<boolean>(IDLE_INTERVAL_MS, false, (done) => {
+      this.#wake = () => done(true);
     });
-  }
-
-  #wake(): void {
-    if (!this.#isIdle) return;
-    this.#isIdle = false;
-    this.#timer?.cancel();
-    this.#schedule(CHECK_INTERVAL_MS);
+    if (isWoken) yield* sleep(CHECK_INTERVAL_MS);
   }
 
   /** Whether all peers respond and have the whole log, so that no membership change is waiting for one of them. */
@@ -83,21 +70,19 @@ export class QuorumKeeper {
     return [...peers.values()].every(({ match, recentActive }) => recentActive && match === lastIndex);
   }
 
-  /** Returns whether a step is in flight. */
-  #check(): boolean {
+  /** Takes the next step. Returns whether there was one, or a membership change is still in flight. */
+  *#step(): Task<boolean> {
     const { self, loop, metadata, connected, clock } = this.#options;
     const { image } = metadata;
     // Below this level, some nodes may be unable to read these entries.
     if (image.featureLevel < LEVELS.operations) return false;
     const raft = loop.status();
-    if (this.#proposing || raft.configurationIndex > raft.commit || raft.configuration.votersOutgoing.length > 0) {
-      return true;
-    }
+    if (raft.configurationIndex > raft.commit || raft.configuration.votersOutgoing.length > 0) return true;
     this.#noteUnregistered(membersOf(raft.configuration));
     const nowMs = clock.monotonicMs();
     const unregisteredMs = (node: NodeId) => nowMs - (this.#unregisteredSinceMs.get(node) ?? nowMs);
     const step = nextStep({ self, raft, image, connected: connected(), unregisteredMs });
-    if (step !== null) this.#execute(step);
+    if (step !== null) yield* this.#execute(step);
     return step !== null;
   }
 
@@ -112,7 +97,7 @@ export class QuorumKeeper {
     }
   }
 
-  #execute(step: QuorumStep): void {
+  *#execute(step: QuorumStep): Task {
     const { loop, logger, metadata } = this.#options;
     if (step.kind === "change") {
       const result = loop.changeMembership(step.changes);
@@ -120,10 +105,8 @@ export class QuorumKeeper {
       else logger.debug(`metadata quorum: postponed: ${step.what}`, { reason: result.reason });
       return;
     }
-    this.#proposing = true;
     logger.info(`metadata quorum: ${step.what}`, { why: step.why });
-    metadata.propose(step.command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
-      this.#proposing = false;
+    yield* propose(metadata, step.command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, ({ error, message }) => {
       if (error !== 0)
         logger.warn("writing a quorum change to the metadata log failed; retrying", {
           what: step.what,

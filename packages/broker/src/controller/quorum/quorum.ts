@@ -17,12 +17,12 @@ import {
   type NodeId,
   type Status,
 } from "@chronik/raft-core";
+import { nextTurn, type Scope } from "@chronik/wal/internal";
 import type { BrokerOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
 import { isOnlyNode, isRemoved, LEVELS, NO_NODE } from "../../metadata/index.ts";
 import { logMalformed, type PeerHandler, peerHandler, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, BrokerPorts, PeerRefusalEvent } from "../../ports.ts";
-import { AutoJoin } from "./auto-join.ts";
 import { ClusterBootstrap } from "./cluster-bootstrap.ts";
 import { ClusterFinder } from "./cluster-finder.ts";
 import { directoryOf, isOutdated, isTrusted, type KnownDirectory } from "./directory-of.ts";
@@ -53,6 +53,8 @@ import { supportedLevels } from "./supported-levels.ts";
 export interface QuorumInit {
   readonly options: BrokerOptions;
   readonly ports: BrokerPorts;
+  /** Runs the background work until the node stops. */
+  readonly scope: Scope;
   readonly connections: PeerConnections;
   readonly metadata: Metadata;
   readonly loop: MessageLoop;
@@ -84,7 +86,6 @@ const SIGNS_OF_A_CLUSTER = ["unknownNode", "wrongCluster", "untrusted"];
 
 export class Quorum {
   readonly keeper: QuorumKeeper;
-  readonly autoJoin: AutoJoin;
   /** The sender may be a non-member. Call these only while Raft is running. */
   readonly peerHandlers: readonly PeerHandler[];
   readonly #init: QuorumInit;
@@ -102,9 +103,9 @@ export class Quorum {
   #onAddressesConfirmed: (() => void) | null = null;
 
   constructor(init: QuorumInit) {
-    const { options, ports, connections, metadata, loop } = init;
+    const { options, ports, scope, connections, metadata, loop } = init;
     const { nodeId, clusterId, directoryId, peering } = options;
-    const { network, clock, timers, logger } = ports;
+    const { network, clock, logger } = ports;
     this.#init = init;
     this.#configuration = loop.status().configuration;
     this.#book = new PeerBook({
@@ -115,7 +116,7 @@ export class Quorum {
       network,
       clock,
     });
-    this.#otherCluster = new OtherCluster({ clusterId, timers, logger });
+    this.#otherCluster = new OtherCluster({ clusterId, scope, logger });
     this.#lostVoters = new LostVoters(logger);
     const self = { nodeId, directoryId, directoryStarts: init.directoryStarts, address: peering.address };
     const incarnation = connectionIncarnation(options.incarnation);
@@ -142,7 +143,7 @@ export class Quorum {
           loop,
           network,
           clock,
-          timers,
+          scope,
           logger,
         });
     this.#introduction = introduction;
@@ -152,7 +153,7 @@ export class Quorum {
       lastIndex: () => init.logEnd().lastIndex,
       metadata,
       network,
-      timers,
+      scope,
       logger,
     });
     this.#finder = new ClusterFinder({
@@ -170,7 +171,7 @@ export class Quorum {
       onOutdated: init.onOutdated,
       onRemoved: init.onRemoved,
       network,
-      timers,
+      scope,
       logger,
     });
     this.#staleStateCheck = new StaleStateCheck({
@@ -185,7 +186,7 @@ export class Quorum {
       loop,
       network,
       clock,
-      timers,
+      scope,
     });
     const connected = () => {
       const own = [...connections.directoryIds()].filter(
@@ -193,8 +194,7 @@ export class Quorum {
       );
       return new Map([...own, [nodeId, directoryId]]);
     };
-    this.keeper = new QuorumKeeper({ self: nodeId, loop, metadata, connected, clock, timers, logger });
-    this.autoJoin = new AutoJoin({ nodeId, directoryId, metadata, isVoter: () => this.isVoter(nodeId), timers });
+    this.keeper = new QuorumKeeper({ self: nodeId, loop, metadata, connected, clock, logger });
     this.peerHandlers = this.#createPeerHandlers();
     metadata.onChange(() => this.#update());
   }
@@ -258,17 +258,6 @@ export class Quorum {
     this.#bootstrap?.start();
     this.#finder.start();
     this.#staleStateCheck.start();
-  }
-
-  stop(): void {
-    this.#onAddressesConfirmed = null;
-    this.#bootstrap?.stop();
-    this.#finder.stop();
-    this.#staleStateCheck.stop();
-    this.#otherCluster.stop();
-    this.#comparison.stop();
-    this.keeper.stop();
-    this.autoJoin.stop();
   }
 
   /** Handles a new incoming Raft connection. */
@@ -470,7 +459,7 @@ export class Quorum {
   }
 
   #update(): void {
-    const { metadata, ports } = this.#init;
+    const { metadata, ports, scope } = this.#init;
     const clusterInstanceId = numericInstanceId(metadata.image.clusterInstanceId);
     if (clusterInstanceId !== this.#otherCluster.clusterInstanceId) {
       this.#otherCluster.clusterInstanceId = clusterInstanceId;
@@ -485,7 +474,7 @@ export class Quorum {
     const waiter = this.#onAddressesConfirmed;
     if (waiter === null || this.#hasStaleBrokers()) return;
     this.#onAddressesConfirmed = null;
-    ports.timers.defer(waiter);
+    scope.run(nextTurn(), waiter);
   }
 }
 

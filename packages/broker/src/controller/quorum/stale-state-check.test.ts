@@ -1,4 +1,5 @@
 import type { BasicStatus, Caution, Configuration } from "@chronik/raft-core";
+import { Scope } from "@chronik/wal/internal";
 import { expect, test } from "vitest";
 import { NO_NODE } from "../../metadata/raft-id.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
@@ -42,7 +43,7 @@ function checkOf(
     onOutdated: () => expect.unreachable(),
     loop: { basicStatus: () => ({ term: 1, leader: NO_NODE }) as BasicStatus, setCaution: () => {} },
     clock: time,
-    timers: time,
+    scope: new Scope(time),
     ...given,
   });
 }
@@ -60,7 +61,6 @@ test("a slow node gets no second request while one is in flight", () => {
   for (const giveUp of open.splice(0)) giveUp();
   time.advance(SILENCE_MS_MAX);
   expect(open).toHaveLength(2);
-  check.stop();
 });
 
 test("after a crash, a member with a replaced data directory is awaited only for a limited time", () => {
@@ -96,5 +96,4 @@ test("after a crash, a member with a replaced data directory is awaited only for
   expect(cautions.at(-1)).toEqual({ least: { lastTerm: 3, lastIndex: 60 }, term: 3 });
   time.advance(1000);
   expect(cautions.at(-1)).toEqual({ least: { lastTerm: 2, lastIndex: 50 }, term: 3 });
-  check.stop();
 });

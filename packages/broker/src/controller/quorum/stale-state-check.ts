@@ -9,9 +9,9 @@
  *   the longest log but cannot be elected.
  */
 import { type Configuration, type LogEnd, type MessageLoop, membersOf, type NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
 import { NO_NODE } from "../../metadata/index.ts";
-import type { Address, Clock, PeerNetwork, Timers } from "../../ports.ts";
+import type { Address, Clock, PeerNetwork } from "../../ports.ts";
 import { type Introduction, type RaftEnd, sendIntroduction } from "./peer-requests.ts";
 
 /** Long enough for several elections, and for nodes started together to come up. */
@@ -33,7 +33,7 @@ export interface StaleStateCheckInit {
   readonly loop: Pick<MessageLoop, "basicStatus" | "setCaution">;
   readonly network: Pick<PeerNetwork, "ask">;
   readonly clock: Clock;
-  readonly timers: Timers;
+  readonly scope: Scope;
 }
 
 interface PeerState extends RaftEnd {
@@ -45,21 +45,17 @@ export class StaleStateCheck {
   readonly #responses = new Map<NodeId, PeerState>();
   /** Nodes with a request in flight. Each request may cost a TLS handshake, so more would overload a busy node. */
   readonly #inFlight = new Set<NodeId>();
-  #timer: TimerHandle | null = null;
+  readonly #polling: TaskSlot;
   #startedMs = 0;
 
   constructor(init: StaleStateCheckInit) {
     this.#init = init;
+    this.#polling = new TaskSlot(init.scope);
   }
 
   start(): void {
     this.#startedMs = this.#init.clock.monotonicMs();
-    this.#poll();
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
+    this.#polling.start(this.#poll());
   }
 
   /** Whether the member recently reported a log that is no longer than this node's. */
@@ -70,13 +66,14 @@ export class StaleStateCheck {
     return further(own, response) === own;
   }
 
-  #poll(): void {
-    const { isRegistered, timers, loop } = this.#init;
-    this.stop();
-    if (isRegistered()) return loop.setCaution(null);
-    this.#timer = timers.set(INTERVAL_MS, () => this.#poll());
-    for (const node of membersOf(this.#init.configuration())) this.#ask(node);
-    this.#updateCaution();
+  *#poll(): Task {
+    const { isRegistered, configuration, loop } = this.#init;
+    while (!isRegistered()) {
+      for (const node of membersOf(configuration())) this.#ask(node);
+      this.#updateCaution();
+      yield* sleep(INTERVAL_MS);
+    }
+    loop.setCaution(null);
   }
 
   #others(): NodeId[] {
@@ -91,7 +88,7 @@ export class StaleStateCheck {
     this.#inFlight.add(node);
     sendIntroduction(network, address, introduction(), (response) => {
       this.#inFlight.delete(node);
-      if (this.#timer === null || response instanceof Error || response.nodeId !== node) return;
+      if (!this.#polling.isRunning || response instanceof Error || response.nodeId !== node) return;
       // Another cluster's log says nothing about this one's.
       if (response.rejection === "apart") return;
       if (response.rejection === "outdated") return onOutdated();

@@ -1,3 +1,4 @@
+import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import { NO_NODE } from "../../metadata/raft-id.ts";
 import { ManualTurns } from "../../testing/turns.ts";
@@ -6,9 +7,10 @@ import { LeaderWatch } from "./leader-watch.ts";
 /** Node 1 follows node 2, whose connection is up. */
 function fixture() {
   const turns = new ManualTurns();
+  const scope = new Scope(turns);
   const state = { leader: 2, isConnected: new Set([2, 3]), campaigns: 0 };
   const watch = new LeaderWatch({
-    timers: turns,
+    scope,
     random: { below: (bound) => bound - 1, uuid: () => "" },
     isConnected: (node) => state.isConnected.has(node),
     leader: () => state.leader,
@@ -23,7 +25,7 @@ function fixture() {
     state.isConnected.delete(node);
     watch.connectionBroke(node);
   };
-  return { turns, state, watch, lose };
+  return { turns, state, scope, lose };
 }
 
 describe("LeaderWatch", () => {
@@ -58,9 +60,9 @@ describe("LeaderWatch", () => {
   });
 
   it("stops", () => {
-    const { turns, state, watch, lose } = fixture();
+    const { turns, state, scope, lose } = fixture();
     lose(2);
-    watch.stop();
+    scope.close();
     turns.advance(1000);
     expect(state.leader).toBe(2);
   });

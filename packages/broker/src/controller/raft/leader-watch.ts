@@ -1,7 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
 import { NO_NODE } from "../../metadata/index.ts";
-import type { Random, Timers } from "../../ports.ts";
+import type { Random } from "../../ports.ts";
 
 /** Time that the leader has to reconnect before it is presumed dead. */
 const FORGET_AFTER_MS = 60;
@@ -10,7 +10,7 @@ const CAMPAIGN_SPREAD_MS = 150;
 const CAMPAIGN_AFTER_MS = 100;
 
 export interface LeaderWatchOptions {
-  readonly timers: Timers;
+  readonly scope: Scope;
   readonly random: Random;
   /** Whether the node is connected. */
   readonly isConnected: (node: NodeId) => boolean;
@@ -28,31 +28,24 @@ export interface LeaderWatchOptions {
  */
 export class LeaderWatch {
   readonly #options: LeaderWatchOptions;
-  #timer: TimerHandle | null = null;
+  readonly #failover: TaskSlot;
 
   constructor(options: LeaderWatchOptions) {
     this.#options = options;
+    this.#failover = new TaskSlot(options.scope);
   }
 
   /** Called when a node has closed its connection to this node. A ping timeout does not count. */
   connectionBroke(node: NodeId): void {
-    const { timers, random, isConnected, leader, forgetLeader, campaign } = this.#options;
-    if (node !== leader()) return;
-    this.#timer?.cancel();
-    this.#timer = timers.set(FORGET_AFTER_MS, () => {
-      this.#timer = null;
-      if (isConnected(node) || node !== leader()) return;
-      forgetLeader();
-      const delayMs = CAMPAIGN_AFTER_MS - FORGET_AFTER_MS + random.below(CAMPAIGN_SPREAD_MS);
-      this.#timer = timers.set(delayMs, () => {
-        this.#timer = null;
-        if (!isConnected(node) && leader() === NO_NODE) campaign();
-      });
-    });
+    if (node === this.#options.leader()) this.#failover.start(this.#replace(node));
   }
 
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
+  *#replace(node: NodeId): Task {
+    const { random, isConnected, leader, forgetLeader, campaign } = this.#options;
+    yield* sleep(FORGET_AFTER_MS);
+    if (isConnected(node) || node !== leader()) return;
+    forgetLeader();
+    yield* sleep(CAMPAIGN_AFTER_MS - FORGET_AFTER_MS + random.below(CAMPAIGN_SPREAD_MS));
+    if (!isConnected(node) && leader() === NO_NODE) campaign();
   }
 }

@@ -1,4 +1,4 @@
-import type { PendingWrite } from "@chronik/wal/internal";
+import { type PendingWrite, Scope } from "@chronik/wal/internal";
 import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { expect, it } from "vitest";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
@@ -29,14 +29,13 @@ function setup(writeMs: number) {
     raftLog: { pendingWrite: null, probe: (done) => done(null) },
     disk: { isBacklogged: () => state.isBacklogged },
     clock: { monotonicMs: () => scheduler.nowMs() + state.pausedMs },
-    timers,
     logger: new RecordingLogger(),
   });
   const history: boolean[] = [];
   monitor.onCheck = () => {
     if (monitor.isStalled !== (history.at(-1) ?? false)) history.push(monitor.isStalled);
   };
-  monitor.start();
+  new Scope(timers).run(monitor.run());
   return { scheduler, state, monitor, write, history };
 }
 

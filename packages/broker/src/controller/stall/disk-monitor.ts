@@ -8,9 +8,8 @@
  * Time counts only while this process runs and its thread pool is not backlogged. After a pause, the timer may fire
  * before the completion of a write that ended long ago, so a late check counts as two intervals at most.
  */
-import type { TimerHandle } from "@chronik/wal";
-import type { PendingWrite } from "@chronik/wal/internal";
-import type { Clock, Logger, Timers } from "../../ports.ts";
+import { type PendingWrite, sleep, type Task } from "@chronik/wal/internal";
+import type { Clock, Logger } from "../../ports.ts";
 
 /** Bounds the limit for `broker.session.timeout.ms` values that are accepted only for compatibility. */
 const LIMIT_MS_MIN = 500;
@@ -28,7 +27,6 @@ export interface DiskMonitorOptions {
   readonly raftLog: { readonly pendingWrite: PendingWrite | null; probe(done: Done): void };
   readonly disk: { isBacklogged?(): boolean };
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly timers: Timers;
   readonly logger: Logger;
 }
 
@@ -58,7 +56,7 @@ export class DiskMonitor {
   wantsProbes: () => boolean = () => false;
   readonly #options: DiskMonitorOptions;
   readonly #checkMs: number;
-  #timer: TimerHandle | null = null;
+  #isRunning = false;
   #checkedMs = 0;
   /** The time that counts. The following times are on this clock. */
   #nowMs = 0;
@@ -105,14 +103,18 @@ export class DiskMonitor {
     return this.#nowMs - (this.#healthySinceMs ?? this.#nowMs);
   }
 
-  start(): void {
+  *run(): Task {
     this.#checkedMs = this.#options.clock.monotonicMs();
-    this.#schedule(this.#checkMs);
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
+    this.#isRunning = true;
+    try {
+      for (let delayMs = this.#checkMs; ;) {
+        yield* sleep(delayMs);
+        delayMs = this.#check(delayMs);
+        this.onCheck();
+      }
+    } finally {
+      this.#isRunning = false;
+    }
   }
 
   /**
@@ -123,15 +125,12 @@ export class DiskMonitor {
    */
   confirmWritable(done: (isWritable: boolean) => void): void {
     const wasSlow = this.#nowMs - this.#lastSlowMs < this.limitMs;
-    if (this.#timer === null || this.#isStalled || wasSlow || this.#probes >= PROBES_MAX) return done(false);
+    if (!this.#isRunning || this.#isStalled || wasSlow || this.#probes >= PROBES_MAX) return done(false);
     this.#probe(done);
   }
 
-  #schedule(delayMs: number): void {
-    this.#timer = this.#options.timers.set(delayMs, () => this.#check(delayMs));
-  }
-
-  #check(plannedMs: number): void {
+  /** Returns the delay until the next check. */
+  #check(plannedMs: number): number {
     const { wal, raftLog, disk, clock } = this.#options;
     const monotonicMs = clock.monotonicMs();
     const writes = [...wal.pendingWrites(), raftLog.pendingWrite].filter((write) => write !== null);
@@ -145,8 +144,7 @@ export class DiskMonitor {
     const probes = this.#isStalled || this.wantsProbes();
     if (!probes) this.#healthySinceMs = null;
     else if (this.#probes === 0) this.#probe((isPrompt) => isPrompt && this.#recovered());
-    this.#schedule(probes || writes.length > 0 ? this.#checkMs : Math.min(IDLE_CHECK_MS_MAX, this.slowMs));
-    this.onCheck();
+    return probes || writes.length > 0 ? this.#checkMs : Math.min(IDLE_CHECK_MS_MAX, this.slowMs);
   }
 
   #waitOf(write: PendingWrite): Wait | undefined {
@@ -189,7 +187,7 @@ export class DiskMonitor {
       hasFailed ||= error !== null;
       if (--open > 0) return;
       this.#probes--;
-      if (this.#timer !== null) done(!hasFailed && this.#lastSlowMs < startedMs);
+      if (this.#isRunning) done(!hasFailed && this.#lastSlowMs < startedMs);
     };
     this.#probes++;
     wal.probe(written);

@@ -11,8 +11,9 @@
  * {@link LEASE_MS} therefore yields to every node that has waited longer.
  */
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
-import type { Clock, Logger, Random, Timers } from "../../ports.ts";
+import { sleep, type Task, TaskSlot, waitAtMost } from "@chronik/wal/internal";
+import type { Clock, Logger, Random } from "../../ports.ts";
+import type { Lifetime } from "../../subsystem/index.ts";
 import { NO_CONTROLLER, type StopArbiter } from "./stop-arbiter.ts";
 import type { StopClaim, StopDecision } from "./stop-messages.ts";
 
@@ -42,7 +43,6 @@ export interface StopLeaseOptions {
   /** Returns the verdict if it is certain without the controller, and otherwise null. */
   readonly localVerdict: () => StopVerdict | null;
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly timers: Timers;
   readonly random: Pick<Random, "below">;
   readonly logger: Logger;
 }
@@ -66,9 +66,8 @@ export class StopLease {
   #queued: Caller[] = [];
   /** The callers of the request in flight. */
   #current: Caller[] = [];
-  /** The timeout of the request in flight, or the pause after it. Null while idle. */
-  #timer: TimerHandle | null = null;
-  #isActive = false;
+  /** Sends the requests. Null unless the node serves clients. */
+  #requests: TaskSlot | null = null;
   #isPending = false;
   /** The latest lease, including its renewals. It may have expired. */
   #lease: Period | null = null;
@@ -78,24 +77,21 @@ export class StopLease {
     this.#options = options;
   }
 
-  /** Called when the node begins to serve clients. */
-  start(): void {
-    this.#isActive = true;
-  }
-
-  /** Called when the node begins to shut down. */
-  stop(): void {
-    this.#isActive = false;
-    this.#timer?.cancel();
-    this.#timer = null;
-    for (const { done } of [...this.#current.splice(0), ...this.#queued.splice(0)]) done(YES);
+  /** Consults the controller for the lifetime, in which the node serves clients. Afterward, the node may stop. */
+  serve(lifetime: Lifetime): void {
+    this.#requests = new TaskSlot(lifetime);
+    lifetime.onEnd(() => {
+      this.#requests = null;
+      for (const { done } of [...this.#current.splice(0), ...this.#queued.splice(0)]) done(YES);
+    });
   }
 
   /** Returns what the node reports to the controller. */
   claim(): StopClaim {
     const remainingMs = this.#remainingMs();
-    const idle = this.#isActive ? "none" : "inactive";
-    const state = remainingMs > 0 ? "held" : this.#isActive && this.#isPending ? "pending" : idle;
+    const isActive = this.#requests !== null;
+    const idle = isActive ? "none" : "inactive";
+    const state = remainingMs > 0 ? "held" : isActive && this.#isPending ? "pending" : idle;
     return { incarnation: this.#options.incarnation, state, remainingMs, waitingMs: this.#waitingMs() };
   }
 
@@ -105,45 +101,44 @@ export class StopLease {
    * operator stops it.
    */
   check(takesLease: boolean, done: Caller["done"]): void {
-    if (!this.#isActive) {
+    if (this.#requests === null) {
       if (takesLease) this.#renew();
       return done(YES);
     }
     this.#queued.push({ takesLease, done });
-    if (this.#timer === null) this.#next();
+    this.#requests.startIfIdle(this.#processQueue());
   }
 
-  #next(): void {
-    this.#timer = null;
-    this.#current = this.#queued.splice(0);
-    if (this.#current.length > 0) this.#attempt(this.#nowMs() + CONTENTION_MS_MAX);
-  }
-
-  #attempt(deadlineMs: number): void {
-    const { self, arbiter, localVerdict, timers } = this.#options;
-    const local = localVerdict();
-    if (local !== null) return this.#finish({ outcome: local.ok ? "granted" : "denied", reason: local.reason });
-    this.#isPending = this.#takesLease();
-    const timer = timers.set(REQUEST_TIMEOUT_MS, () => this.#finish(NO_CONTROLLER));
-    this.#timer = timer;
-    const yields = this.#lease !== null && this.#nowMs() - this.#lease.fromMs >= LEASE_MS;
-    arbiter.request({ nodeId: self, waitingMs: this.#waitingMs(), yields }, (decision) => {
-      // After the timeout, the claim was withdrawn, and another node may have been granted the lease.
-      if (this.#timer !== timer) return;
-      timer.cancel();
-      this.#onDecision(decision, deadlineMs);
-    });
-  }
-
-  #onDecision(decision: StopDecision, deadlineMs: number): void {
-    const { timers, random } = this.#options;
-    const { outcome } = decision;
-    if ((outcome !== "contended" && outcome !== "preceded") || this.#nowMs() >= deadlineMs) {
-      return this.#finish(decision);
+  *#processQueue(): Task {
+    while (this.#queued.length > 0) {
+      this.#current = this.#queued.splice(0);
+      this.#finish(yield* this.#getDecision());
+      yield* sleep(PAUSE_MS);
     }
-    if (outcome === "preceded") this.#isPending = false;
-    const delayMs = outcome === "preceded" ? BACKOFF_MS + random.below(2 * BACKOFF_MS) : PAUSE_MS;
-    this.#timer = timers.set(delayMs, () => this.#attempt(deadlineMs));
+  }
+
+  /** Repeats the request while other nodes contend for the lease, for a limited time. */
+  *#getDecision(): Task<StopDecision> {
+    const { localVerdict, random } = this.#options;
+    const deadlineMs = this.#nowMs() + CONTENTION_MS_MAX;
+    for (;;) {
+      const local = localVerdict();
+      if (local !== null) return { outcome: local.ok ? "granted" : "denied", reason: local.reason };
+      this.#isPending = this.#takesLease();
+      const decision = yield* this.#request();
+      const { outcome } = decision;
+      if ((outcome !== "contended" && outcome !== "preceded") || this.#nowMs() >= deadlineMs) return decision;
+      if (outcome === "preceded") this.#isPending = false;
+      yield* sleep(outcome === "preceded" ? BACKOFF_MS + random.below(2 * BACKOFF_MS) : PAUSE_MS);
+    }
+  }
+
+  /** Ignores a decision after the timeout: the claim was withdrawn, and another node may have been granted the lease. */
+  #request(): Task<StopDecision> {
+    const { self, arbiter } = this.#options;
+    const yields = this.#lease !== null && this.#nowMs() - this.#lease.fromMs >= LEASE_MS;
+    const request = { nodeId: self, waitingMs: this.#waitingMs(), yields };
+    return waitAtMost(REQUEST_TIMEOUT_MS, NO_CONTROLLER, (done) => arbiter.request(request, done));
   }
 
   #finish({ outcome, reason }: StopDecision): void {
@@ -154,7 +149,6 @@ export class StopLease {
       this.#waiting = waits ? this.#extended(this.#waiting, PLACE_KEPT_MS) : null;
     }
     this.#isPending = false;
-    this.#timer = this.#options.timers.set(PAUSE_MS, () => this.#next());
     for (const { done } of this.#current.splice(0)) done({ ok, reason });
   }
 

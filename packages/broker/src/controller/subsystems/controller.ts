@@ -89,7 +89,7 @@ export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs)
       lifetime.run(createBootstrapUsers(bootstrapUsers));
       const tokenCheckMs = options.delegationTokens?.checkIntervalMs;
       lifetime.run(removeExpiredTokens({ ...shared, time: services.retentionTime, intervalMs: tokenCheckMs }));
-      lifetime.keep(services.quorum.keeper);
+      lifetime.run(services.quorum.keeper.run());
     },
   };
 }

@@ -1,3 +1,4 @@
+import { Scope } from "@chronik/wal/internal";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
 import { nodeTicker } from "../duties/ticker.ts";
 import type { PeerConnections } from "../quorum/peer-connections.ts";
@@ -29,8 +30,9 @@ export function electionSubsystem({ ports, options }: NodeContext, inputs: Elect
   const ticker = nodeTicker({ self: options.nodeId, ports, loop, controller, placement, metadata, quorum });
   loop.timed = (input) => ticker.input(input);
   loop.onConfiguration(() => ticker.wake());
+  const scope = new Scope(ports.timers);
   const leaderWatch = new LeaderWatch({
-    timers: ports.timers,
+    scope,
     random: ports.random,
     isConnected: (node) => connections.isConnected(node),
     leader: () => loop.basicStatus().leader,
@@ -42,7 +44,7 @@ export function electionSubsystem({ ports, options }: NodeContext, inputs: Elect
     leaderWatch,
     whileOpen(lifetime) {
       lifetime.onEnd(() => ticker.stop());
-      lifetime.keep(leaderWatch);
+      lifetime.onEnd(() => scope.close());
     },
   };
 }

@@ -1,7 +1,9 @@
 import { membersOf } from "@chronik/raft-core";
 import type { Wal } from "@chronik/wal";
+import { Scope } from "@chronik/wal/internal";
 import type { DurableRaftLog } from "@chronik/wal/raft";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
+import { joinAsVoter } from "../quorum/auto-join.ts";
 import { directoriesIn } from "../quorum/directory-of.ts";
 import type { PeerConnections } from "../quorum/peer-connections.ts";
 import { Quorum } from "../quorum/quorum.ts";
@@ -23,6 +25,8 @@ interface QuorumInputs {
 export interface QuorumSubsystem extends Subsystem {
   readonly quorum: Quorum;
   readonly clocks: ClockExchange;
+  /** Begins to contact the other nodes. Called once Raft has started. */
+  start(): void;
 }
 
 /** The members of the metadata quorum, their addresses, and the comparison of their clocks. */
@@ -33,9 +37,11 @@ export function quorumSubsystem(node: NodeContext, inputs: QuorumInputs): Quorum
   const { memory, raftLog, wal } = inputs.storage;
   const { starts: directoryStarts } = memory;
   ports.network.setDirectoryStarts?.(directoryStarts);
+  const scope = new Scope(ports.timers);
   const quorum = new Quorum({
     options,
     ports,
+    scope,
     connections,
     metadata,
     loop,
@@ -59,18 +65,20 @@ export function quorumSubsystem(node: NodeContext, inputs: QuorumInputs): Quorum
     isVoterMajority: (nodes) => formsMajority(quorum.configuration.voters, options.nodeId, (id) => nodes.includes(id)),
     addressOf: (id) => quorum.addressOf(id),
     network: ports.network,
-    timers: ports.timers,
   });
   return {
     quorum,
     clocks,
     peerHandlers: quorum.peerHandlers,
-    whileOpen(lifetime) {
-      lifetime.onEnd(() => quorum.stop());
-      lifetime.onEnd(() => clocks.stop());
+    start() {
+      quorum.start();
+      scope.run(clocks.run());
     },
+    whileOpen: (lifetime) => lifetime.onEnd(() => scope.close()),
     whileRegistered(lifetime) {
-      if (options.peering.autoJoin) lifetime.keep(quorum.autoJoin);
+      const { nodeId, directoryId, peering } = options;
+      const isVoter = () => quorum.isVoter(nodeId);
+      if (peering.autoJoin) lifetime.run(joinAsVoter({ nodeId, directoryId, metadata, isVoter }));
     },
   };
 }

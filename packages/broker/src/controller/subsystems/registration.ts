@@ -1,3 +1,4 @@
+import { Scope } from "@chronik/wal/internal";
 import { MIN_ISR } from "../../config/index.ts";
 import { findOpenedListener, type MetadataLog, unsharedSettings } from "../../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../../subsystem/index.ts";
@@ -33,13 +34,17 @@ export interface RegistrationSubsystem extends Subsystem {
 /** Keeps the cluster's record of this node, and this node's record of the cluster, up to date. */
 export function registrationSubsystem(node: NodeContext, inputs: RegistrationInputs): RegistrationSubsystem {
   const { metadata, memory, logs } = inputs;
-  const diskReport = new DiskReport({ ...node.options, ...node.ports, metadata, ledCount: logs.ledCount });
+  const scope = new Scope(node.ports.timers);
+  const diskReport = new DiskReport({ ...node.options, ...node.ports, scope, metadata, ledCount: logs.ledCount });
   const registration = makeRegistration(node, inputs);
   return {
     registration,
     diskReport,
     onMetadata: (change) => rememberElsewhere(memory, change, change.delta),
-    whileOpen: (lifetime) => lifetime.keep(registration, diskReport),
+    whileOpen(lifetime) {
+      lifetime.keep(registration);
+      lifetime.onEnd(() => scope.close());
+    },
   };
 }
 

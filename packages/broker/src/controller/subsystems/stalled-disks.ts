@@ -55,7 +55,7 @@ export function stalledDiskSubsystem({ ports, options }: NodeContext, inputs: St
       if (stall === null) return;
       yield createFinding("stalledDisk", { isLocal: true, message: stall.description, advice: adviceFor(stall) });
     },
-    whileOpen: (lifetime) => lifetime.keep(monitor),
+    whileOpen: (lifetime) => lifetime.run(monitor.run()),
     whileController(lifetime) {
       arbiter = new StallArbiter({ ...shared, metadata, loop }, lifetime);
       lifetime.onEnd(() => {

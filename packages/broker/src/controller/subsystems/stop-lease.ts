@@ -36,7 +36,7 @@ export function stopLeaseSubsystem({ ports, options }: NodeContext, inputs: Stop
     stopLease,
     peerHandlers: stopArbiter.peerHandlers,
     findings: () => (stopLease.claim().state === "held" ? [describeLease(self)] : []),
-    whileServing: (lifetime) => lifetime.keep(stopLease),
+    whileServing: (lifetime) => stopLease.serve(lifetime),
   };
 }
 

@@ -4,9 +4,9 @@
  */
 
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { sleep, type Task } from "@chronik/wal/internal";
 import { sendPeerRequest } from "../../peers/index.ts";
-import type { Address, PeerNetwork, Timers } from "../../ports.ts";
+import type { Address, PeerNetwork } from "../../ports.ts";
 import { CLOCK } from "../quorum/peer-requests.ts";
 import type { ClusterClock } from "./cluster-clock.ts";
 
@@ -26,33 +26,28 @@ export interface ClockExchangeOptions {
   /** Returns undefined if the address is unknown. */
   readonly addressOf: (node: NodeId) => Address | undefined;
   readonly network: Pick<PeerNetwork, "ask">;
-  readonly timers: Timers;
 }
 
 export class ClockExchange {
   readonly #options: ClockExchangeOptions;
-  #timer: TimerHandle | null = null;
-  #intervalMs = FIRST_INTERVAL_MS;
 
   constructor(options: ClockExchangeOptions) {
     this.#options = options;
     options.clock.compareWithOthers(() => options.others().length > 0);
   }
 
-  start(): void {
-    this.#timer = this.#options.timers.set(this.#intervalMs, () => {
-      this.start();
+  *run(): Task {
+    let intervalMs = FIRST_INTERVAL_MS;
+    for (let delayMs = intervalMs; ;) {
+      yield* sleep(delayMs);
+      // The next round does not wait for this one, whose result therefore sets the interval after that.
+      delayMs = intervalMs;
       this.ask((isSettled) => {
         // Scheduled records wait for an agreement from the moment that a second node joins.
-        if (this.#options.others().length === 0) this.#intervalMs = FIRST_INTERVAL_MS;
-        else this.#intervalMs = isSettled ? INTERVAL_MS : Math.min(2 * this.#intervalMs, INTERVAL_MS);
+        if (this.#options.others().length === 0) intervalMs = FIRST_INTERVAL_MS;
+        else intervalMs = isSettled ? INTERVAL_MS : Math.min(2 * intervalMs, INTERVAL_MS);
       });
-    });
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = null;
+    }
   }
 
   /** Calls `done` once a majority agrees or all requests have completed; immediately if there are no other nodes. */

@@ -1,4 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
+import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
 import { ManualTurns } from "../../testing/turns.ts";
@@ -39,9 +40,8 @@ function cluster(ownSkewMs: number, ...others: (number | null)[]) {
         });
       },
     },
-    timers: turns,
   });
-  exchange.start();
+  new Scope(turns).run(exchange.run());
   turns.advance(1000 + ROUND_TRIP_MS);
   /** The error of the node's effective time, and whether retention may rely on it. */
   const state = () => [clock.nowMs() - TRUE_MS - turns.nowMs, clock.isTrusted];
