@@ -38,6 +38,7 @@ describe("parseJaas", () => {
   it.each([
     ["", /there is no login module/],
     [PLAIN, /not followed by required/],
+    [`${PLAIN}\u00a0required password="s3cret";`, /no-break space/],
     [`${PLAIN} secret="s3cret";`, /not followed by required/],
     [`${PLAIN} required password=s3cret`, /no semicolon/],
     [`${PLAIN} required password="s3cret;`, /quote is not closed/],

@@ -76,6 +76,10 @@ export function formatJaas({ className, options }: LoginModule): string {
 function takeModule(tokens: Token[]): ParsedConfig<LoginModule> {
   const [name, flag] = tokens.splice(0, 2);
   if (name === undefined) return { ok: false, problem: `there is no login module: ${FORM}` };
+  // Text that is copied from a web page can have no-break spaces, which Java takes for a part of a word.
+  if ([name, flag].some((token) => token?.text.includes("\u00a0"))) {
+    return { ok: false, problem: "the login module is followed by a no-break space; replace it with a normal space" };
+  }
   if (name.kind === "sign" || flag === undefined || !FLAGS.includes(flag.text.toLowerCase())) {
     return { ok: false, problem: `the login module is not followed by ${FLAGS.join(", ")}: ${FORM}` };
   }

@@ -58,6 +58,18 @@ describe("bootstrap users", () => {
     expect(names({ environment: { STORAGE_FORMAT_ARGS: twice } })).toEqual(["admin", "bob"]);
   });
 
+  it("cause a warning if their file is empty", () => {
+    writeFileSync(join(directory, "users"), "");
+    const { warnings } = loadConfig({
+      file: undefined,
+      environment: {},
+      flags: [],
+      workingDir: directory,
+      ...fromFile,
+    });
+    expect(warnings).toContainEqual(expect.stringContaining("names an empty file"));
+  });
+
   it("can be in a UTF-16 file, and a Windows-1252 file is rejected only if it is needed", () => {
     writeFileSync(join(directory, "users"), `\ufeff${ADMIN}\r\n${ELSA}\r\n`, "utf16le");
     expect(names(fromFile)).toEqual(["admin", "Elsa Müller"]);

@@ -64,6 +64,7 @@ function bootstrapUsersOf(values: NodeConfigValues, parser: SettingsParser, cont
     return [];
   }
   const { text } = decoded;
+  if (text === "" && bytes !== null && !isOptional) parser.warning(name, "names an empty file, so no user is created");
   if (!text) return [];
   const parsed = parseBootstrapUsers(text);
   if (!parsed.ok) {

@@ -72,7 +72,9 @@ export async function targetsOf(
   }
   if (Array.isArray(partitions) && partitions.every(isTarget)) return partitions;
   const example = '{"partitions": [{"topic": "orders", "partition": 0, "replicas": [1, 2, 3]}]}';
-  throw new UsageError(`${file} must have the form ${example}, with distinct replicas`);
+  const invalid = Array.isArray(partitions) ? partitions.findIndex((entry) => !isTarget(entry)) : null;
+  const cause = invalid === null ? 'has no list "partitions"' : `has an invalid entry ${invalid + 1} in "partitions"`;
+  throw new UsageError(`${file} ${cause}; it must have the form ${example}, with distinct replicas`);
 }
 
 function isTarget(entry: Partial<Target> | null): boolean {

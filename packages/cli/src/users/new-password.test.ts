@@ -30,6 +30,15 @@ it("reads one line from standard input, and only on request", async () => {
   await expect(readNewPassword("alice", {}, terminalWith("bob\n", false))).rejects.toThrow("--password-stdin");
 });
 
+it("ignores blank lines after the password, and reports whitespace around it", async () => {
+  using stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  const read = (text: string) => readNewPassword("alice", { passwordStdin: true }, terminalWith(text, false));
+  expect(await read("secret\n  \n")).toBe("secret");
+  expect(stderr).not.toHaveBeenCalled();
+  expect(await read("secret \r\n")).toBe("secret ");
+  expect(stderr).toHaveBeenCalledWith(expect.stringContaining("ends with whitespace"));
+});
+
 it("rejects a password on standard input that it would read as other characters", async () => {
   const terminal = terminalWith(Buffer.from("sécret", "latin1"), false);
   const reading = readNewPassword("al", { passwordStdin: true }, terminal);

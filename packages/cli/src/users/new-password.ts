@@ -4,6 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { decodeText, escapeLine, UsageError } from "@chronik/common";
 import type { Terminal } from "../confirm.ts";
 import { awaitUser } from "../deadline.ts";
+import { note } from "../note.ts";
 
 export interface PasswordFlags {
   readonly password?: string;
@@ -36,8 +37,10 @@ export async function readNewPassword(
 function onlyLine(bytes: Buffer): string {
   const decoded = decodeText(bytes);
   if ("problem" in decoded) throw new UsageError(`standard input ${decoded.problem}`);
-  const line = decoded.text.replace(/[\r\n]+$/, "");
+  const line = decoded.text.replace(/[\r\n]\s*$/, "");
   if (/[\r\n]/.test(line)) throw new UsageError("standard input has several lines; it must contain only the password");
+  // In the Windows command prompt, `echo password > file` writes a space after the password.
+  if (line !== line.trim()) note("the password starts or ends with whitespace, which is kept as a part of it");
   return line;
 }
 
