@@ -1,15 +1,11 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
+import { ONE_JOINED, TWO_JOINED } from "./testing/transcript-openings.ts";
 
 test("a leader's retry does not create a second assignment", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
+    ${ONE_JOINED}
     > sync a a:x
     log <- generation 1, leader a-1, [a-1:x]
     > sync a a:y
@@ -27,14 +23,7 @@ test("a leader's retry does not create a second assignment", () => {
 test("an assignment that cannot be stored is discarded", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
+    ${TWO_JOINED}
     > sync b
     > sync a a:x b:y
     log <- generation 1, leader a-1, [a-1:x b-2:y]
@@ -62,12 +51,7 @@ test("an assignment that cannot be stored is discarded", () => {
 test("an assignment committed after the next rebalance has started is discarded", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
+    ${ONE_JOINED}
     > sync a a:x
     log <- generation 1, leader a-1, [a-1:x]
     > join b old
@@ -91,14 +75,7 @@ test("an assignment committed after the next rebalance has started is discarded"
 test("a member omitted from the assignment gets an empty one", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
+    ${TWO_JOINED}
     > sync b
     > sync a a:x unknown:y
     log <- generation 1, leader a-1, [a-1:x b-2:]

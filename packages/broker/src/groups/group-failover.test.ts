@@ -1,5 +1,6 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
+import { ONE_STABLE, TWO_JOINED, TWO_STABLE } from "./testing/transcript-openings.ts";
 
 test("pending joins fail when the group moves to another coordinator", () => {
   expectTranscript(
@@ -18,14 +19,7 @@ test("pending joins fail when the group moves to another coordinator", () => {
 test("pending syncs fail when the group moves to another coordinator", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
+    ${TWO_JOINED}
     > sync b
     > sync a a:x b:y
     log <- generation 1, leader a-1, [a-1:x b-2:y]
@@ -43,19 +37,7 @@ test("pending syncs fail when the group moves to another coordinator", () => {
 test("a group survives a coordinator failover", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
-    > sync a a:x b:y
-    log <- generation 1, leader a-1, [a-1:x b-2:y]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${TWO_STABLE}
     > sync b
     b <- assigned [y]
     > wait 9000
@@ -88,17 +70,7 @@ test("a group survives a coordinator failover", () => {
 test("a failover discards a rebalance and keeps the previous generation", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
-    > sync a a:x
-    log <- generation 1, leader a-1, [a-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${ONE_STABLE}
     > join b old
     = PreparingRebalance 1
     > join a
@@ -123,17 +95,7 @@ test("a failover discards a rebalance and keeps the previous generation", () => 
 test("an empty group survives a coordinator failover", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
-    > sync a a:x
-    log <- generation 1, leader a-1, [a-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${ONE_STABLE}
     > leave a
     log <- generation 2, leader none, []
     a <- leave ok

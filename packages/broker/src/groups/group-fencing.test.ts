@@ -1,15 +1,11 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
+import { ONE_JOINED, TWO_STABLE } from "./testing/transcript-openings.ts";
 
 test("a wrong generation is rejected", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
+    ${ONE_JOINED}
     > sync a gen=0 a:x
     a <- sync ILLEGAL_GENERATION
     > heartbeat a gen=0
@@ -28,12 +24,7 @@ test("a wrong generation is rejected", () => {
 test("a member with a different protocol is rejected", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
+    ${ONE_JOINED}
     > sync a type=connect protocol=range a:x
     a <- sync INCONSISTENT_GROUP_PROTOCOL
     > sync a type=consumer protocol=rr a:x
@@ -51,19 +42,7 @@ test("a member with a different protocol is rejected", () => {
 test("commits are accepted in PreparingRebalance and rejected in CompletingRebalance", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
-    > sync a a:x b:y
-    log <- generation 1, leader a-1, [a-1:x b-2:y]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${TWO_STABLE}
     > join a
     = PreparingRebalance 1
     > heartbeat b
@@ -151,19 +130,7 @@ test("a group enforces its maximum size", () => {
 test("the last member to rejoin is rejected if the group must shrink", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
-    > sync a a:x b:y
-    log <- generation 1, leader a-1, [a-1:x b-2:y]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${TWO_STABLE}
     > reload max=1
     = PreparingRebalance 1
     > heartbeat a

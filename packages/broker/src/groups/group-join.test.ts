@@ -1,5 +1,6 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
+import { ONE_STABLE, TWO_JOINED, TWO_STABLE } from "./testing/transcript-openings.ts";
 
 test("an empty group gathers members for its initial delay", () => {
   expectTranscript(
@@ -93,17 +94,7 @@ test("a pending member id expires with its session", () => {
 test("a rebalance waits for pending members", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
-    > sync a a:x
-    log <- generation 1, leader a-1, [a-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${ONE_STABLE}
     > join b
     b <- join MEMBER_ID_REQUIRED b-2
     > join c old
@@ -123,17 +114,7 @@ test("a rebalance waits for pending members", () => {
 test("a rebalance does not wait for a pending member that has left", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
-    > sync a a:x
-    log <- generation 1, leader a-1, [a-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${ONE_STABLE}
     > join b
     b <- join MEMBER_ID_REQUIRED b-2
     > leave b
@@ -255,19 +236,7 @@ test("a tie is resolved in favor of the older member's protocol", () => {
 test("a follower that rejoins a stable group unchanged gets the current generation", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
-    > sync a a:x b:y
-    log <- generation 1, leader a-1, [a-1:x b-2:y]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${TWO_STABLE}
     > sync b
     b <- assigned [y]
     > join b
@@ -284,17 +253,7 @@ test("a follower that rejoins a stable group unchanged gets the current generati
 test("a leader that rejoins a stable group triggers a rebalance", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
-    > sync a a:x
-    log <- generation 1, leader a-1, [a-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${ONE_STABLE}
     > join a
     a <- a-1 joined generation 2, leader a-1, consumer/range, members a-1
     = CompletingRebalance 2
@@ -311,14 +270,7 @@ test("a leader that rejoins a stable group triggers a rebalance", () => {
 test("rejoining before the assignment returns the current generation, or rebalances if metadata changed", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
+    ${TWO_JOINED}
     > join a
     a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
     > join b

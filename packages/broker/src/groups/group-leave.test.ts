@@ -1,20 +1,11 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
+import { ONE_JOINED, ONE_STABLE, TWO_STABLE } from "./testing/transcript-openings.ts";
 
 test("the group becomes empty when its last member leaves, and generations keep increasing", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
-    > sync a a:x
-    log <- generation 1, leader a-1, [a-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${ONE_STABLE}
     > leave a
     log <- generation 2, leader none, []
     a <- leave ok
@@ -34,12 +25,7 @@ test("the group becomes empty when its last member leaves, and generations keep 
 test("a group becomes empty even if that cannot be stored", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
+    ${ONE_JOINED}
     > leave a
     log <- generation 2, leader none, []
     a <- leave ok
@@ -53,19 +39,7 @@ test("a group becomes empty even if that cannot be stored", () => {
 test("a rebalance does not wait for a member that leaves", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
-    > sync a a:x b:y
-    log <- generation 1, leader a-1, [a-1:x b-2:y]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${TWO_STABLE}
     > join a
     = PreparingRebalance 1
     > leave b

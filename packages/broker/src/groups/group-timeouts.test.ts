@@ -1,5 +1,6 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
+import { ONE_STABLE, TWO_JOINED, TWO_STABLE } from "./testing/transcript-openings.ts";
 
 test("members that do not rejoin in time are removed, and a new leader is chosen", () => {
   expectTranscript(
@@ -41,19 +42,7 @@ test("members that do not rejoin in time are removed, and a new leader is chosen
 test("missing heartbeats expire a session and start a rebalance", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
-    > sync a a:x b:y
-    log <- generation 1, leader a-1, [a-1:x b-2:y]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${TWO_STABLE}
     > sync b
     b <- assigned [y]
     > wait 5000
@@ -76,14 +65,7 @@ test("missing heartbeats expire a session and start a rebalance", () => {
 test("a session does not expire while the member waits for a response", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1 b-2
-    b <- b-2 joined generation 1, leader a-1, consumer/range
-    = CompletingRebalance 1
+    ${TWO_JOINED}
     > sync b
     > wait 9000
     > heartbeat a
@@ -111,17 +93,7 @@ test("a session does not expire while the member waits for a response", () => {
 test("a commit renews the session", () => {
   expectTranscript(
     `
-    > join a old
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- a-1 joined generation 1, leader a-1, consumer/range, members a-1
-    = CompletingRebalance 1
-    > sync a a:x
-    log <- generation 1, leader a-1, [a-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${ONE_STABLE}
     > wait 9000
     > commit a
     a <- commit ok

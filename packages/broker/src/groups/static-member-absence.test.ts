@@ -1,5 +1,6 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
+import { STATIC_AND_DYNAMIC_STABLE } from "./testing/transcript-openings.ts";
 
 test("an offline static member stays in the group until its session expires", () => {
   expectTranscript(
@@ -72,21 +73,7 @@ test("if no static member rejoins, the rebalance lasts until their sessions expi
 test("an admin client removes a static member by its instance id", () => {
   expectTranscript(
     `
-    > join a static=one
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- one-1 joined generation 1, leader one-1, consumer/range, members one-1 b-2
-    b <- b-2 joined generation 1, leader one-1, consumer/range
-    = CompletingRebalance 1
-    > sync a static=one a:x b:y
-    log <- generation 1, leader one-1, [one-1:x b-2:y]
-    > store
-    a <- assigned [x]
-    = Stable 1
-    > sync b
-    b <- assigned [y]
+    ${STATIC_AND_DYNAMIC_STABLE}
     > leave static=one static=three
     static=one <- leave ok
     static=three <- leave UNKNOWN_MEMBER_ID

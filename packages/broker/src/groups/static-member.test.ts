@@ -1,20 +1,11 @@
 import { test } from "vitest";
 import { expectTranscript } from "./testing/group-transcript.ts";
+import { STATIC_AND_DYNAMIC_STABLE, STATIC_STABLE } from "./testing/transcript-openings.ts";
 
 test("a static member joins without an id", () => {
   expectTranscript(
     `
-    > join a static=one
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- one-1 joined generation 1, leader one-1, consumer/range, members one-1
-    = CompletingRebalance 1
-    > sync a static=one a:x
-    log <- generation 1, leader one-1, [one-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${STATIC_STABLE}
     > heartbeat a static=one
     a <- heartbeat ok
     `,
@@ -25,21 +16,7 @@ test("a static member joins without an id", () => {
 test("a restart fences the old process without a rebalance", () => {
   expectTranscript(
     `
-    > join a static=one
-    = PreparingRebalance 0
-    > join b old
-    > wait 0
-    at 0
-    a <- one-1 joined generation 1, leader one-1, consumer/range, members one-1 b-2
-    b <- b-2 joined generation 1, leader one-1, consumer/range
-    = CompletingRebalance 1
-    > sync a static=one a:x b:y
-    log <- generation 1, leader one-1, [one-1:x b-2:y]
-    > store
-    a <- assigned [x]
-    = Stable 1
-    > sync b
-    b <- assigned [y]
+    ${STATIC_AND_DYNAMIC_STABLE}
     > join a2 static=one
     log <- generation 1, leader one-3, [one-3:x b-2:y]
     > store
@@ -68,17 +45,7 @@ test("a restart fences the old process without a rebalance", () => {
 test("a leader that does not support skipAssignment receives another member as the leader", () => {
   expectTranscript(
     `
-    > join a static=one
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- one-1 joined generation 1, leader one-1, consumer/range, members one-1
-    = CompletingRebalance 1
-    > sync a static=one a:x
-    log <- generation 1, leader one-1, [one-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${STATIC_STABLE}
     > join a2 static=one v8
     log <- generation 1, leader one-2, [one-2:x]
     > store
@@ -197,17 +164,7 @@ test("a restart with other protocols starts a rebalance", () => {
 test("a restart that cannot be stored starts a rebalance", () => {
   expectTranscript(
     `
-    > join a static=one
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- one-1 joined generation 1, leader one-1, consumer/range, members one-1
-    = CompletingRebalance 1
-    > sync a static=one a:x
-    log <- generation 1, leader one-1, [one-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${STATIC_STABLE}
     > join a2 static=one
     log <- generation 1, leader one-2, [one-2:x]
     > store 15
@@ -269,17 +226,7 @@ test("two concurrent restarts", () => {
 test("a restart overtaken by a rebalance gets its response from the rebalance", () => {
   expectTranscript(
     `
-    > join a static=one
-    = PreparingRebalance 0
-    > wait 0
-    at 0
-    a <- one-1 joined generation 1, leader one-1, consumer/range, members one-1
-    = CompletingRebalance 1
-    > sync a static=one a:x
-    log <- generation 1, leader one-1, [one-1:x]
-    > store
-    a <- assigned [x]
-    = Stable 1
+    ${STATIC_STABLE}
     > join a2 static=one
     log <- generation 1, leader one-2, [one-2:x]
     > join b old
