@@ -1,8 +1,6 @@
 import { NO_LEADER, type PartitionImage } from "../../metadata/image.ts";
-import { ReplicaState } from "../../partitions/replica/log/replica-state.ts";
-import { Partition } from "../../partitions/replica/partition.ts";
+import { testPartition } from "../../partitions/replica/testing/test-partition.ts";
 import { MemoryPartitionLog } from "../../testing/memory-partition-log.ts";
-import { RecordingLogger } from "../../testing/recording-connection.ts";
 import type { ManualTurns } from "../../testing/turns.ts";
 import { PartitionCoordinatorLog } from "../coordinator-log.ts";
 
@@ -15,38 +13,12 @@ export function image(fields: Partial<PartitionImage> = {}): PartitionImage {
 /** Creates a coordinator log on a single-replica partition that leads in epoch 5. */
 export function onlyReplica(turns: ManualTurns) {
   const log = new MemoryPartitionLog();
-  const partition = new Partition({
-    key: { topicId: log.topicId, partition: 0 },
+  const partition = testPartition({
     topic: "__consumer_offsets",
-    replica: new ReplicaState(log),
-    config: {
-      minInsyncReplicas: 1,
-      maxMessageBytes: 1_000_000,
-      unsyncedRecordsMax: 0,
-      segmentBytes: 1_000_000,
-      segmentMs: 604_800_000,
-      logAppendTime: false,
-      compaction: null,
-      retention: null,
-    },
+    topicId: log.topicId,
+    log,
     image: image({ leader: NO_LEADER, leaderEpoch: FIRST_EPOCH - 1 }),
-    host: {
-      self: 1,
-      logger: new RecordingLogger(),
-      lagMaxMs: 1000,
-      monotonicMs: () => turns.nowMs,
-      nowMs: () => turns.nowMs,
-      defer: (callback) => turns.defer(callback),
-      liveIncarnation: () => undefined,
-      canWrite: () => true,
-      connectedIncarnation: () => undefined,
-      proposeIsr: () => {},
-      appended: () => {},
-      highWatermarkAdvanced: () => {},
-      deletionWaits: () => {},
-      durableAdvanced: () => {},
-      failed: () => {},
-    },
+    host: { monotonicMs: () => turns.nowMs, nowMs: () => turns.nowMs, defer: (callback) => turns.defer(callback) },
   });
   partition.update(image());
   const coordinatorLog = new PartitionCoordinatorLog({

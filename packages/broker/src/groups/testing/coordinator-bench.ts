@@ -1,7 +1,7 @@
 import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
 import { RetentionTime } from "../../controller/time/retention-time.ts";
 import { partitionOfKey } from "../../coordinator/partition-of-key.ts";
-import type { CoordinatorDirectory } from "../../coordinator/ports.ts";
+import type { CoordinatorDirectory, CoordinatorLog } from "../../coordinator/ports.ts";
 import { type Box, box } from "../../coordinator/testing/box.ts";
 import { LogModel } from "../../coordinator/testing/log-model.ts";
 import type { LogLoss, TopicImage } from "../../metadata/image.ts";
@@ -52,13 +52,14 @@ export class CoordinatorBench {
   readonly shares = shareServices(this.turns);
   /** Offset of the wall clock. */
   wallSkewMs = 0;
+  readonly #groupOptions: GroupOptions;
   #nextUuid = 1;
 
   constructor(options: { nodeCount?: number; partitionCount?: number; groups?: Partial<GroupOptions> } = {}) {
     this.partitionCount = options.partitionCount ?? 1;
     this.existingPartitionCount = this.partitionCount;
-    const groupOptions = { ...GROUP_OPTIONS, ...options.groups };
-    this.nodes = Array.from({ length: options.nodeCount ?? 2 }, (_, node) => this.#coordinator(node, groupOptions));
+    this.#groupOptions = { ...GROUP_OPTIONS, ...options.groups };
+    this.nodes = Array.from({ length: options.nodeCount ?? 2 }, (_, node) => this.coordinatorOn(this.log.seenBy(node)));
   }
 
   get clock(): Clock {
@@ -100,7 +101,9 @@ export class CoordinatorBench {
     return this.nodes[node]!;
   }
 
-  #coordinator(node: number, options: GroupOptions): GroupCoordinator {
+  /** Creates a coordinator that loads its groups from this log. */
+  coordinatorOn(log: CoordinatorLog): GroupCoordinator {
+    const options = this.#groupOptions;
     const random: Random = {
       below: () => 0,
       uuid: () => String(this.#nextUuid++).padStart(32, "0"),
@@ -114,7 +117,7 @@ export class CoordinatorBench {
     const retentionTime = new RetentionTime(clock);
     // A node's history begins when it registers.
     retentionTime.clock.nowMs();
-    const ports = { clock, retentionTime, timers: turns, random, logger, log: this.log.seenBy(node) };
+    const ports = { clock, retentionTime, timers: turns, random, logger, log };
     const syncMetadata = (done: () => void) => this.syncMetadata(done);
     return new GroupCoordinator({ ports, directory, topics, options, transactions, shares, syncMetadata });
   }

@@ -6,8 +6,8 @@ import type { CommandResult } from "../../../metadata/command.ts";
 import type { PartitionImage } from "../../../metadata/image.ts";
 import { VirtualTime } from "../../../metadata/testing/virtual-time.ts";
 import { MemoryPartitionLog } from "../../../testing/memory-partition-log.ts";
-import { ReplicaState } from "../log/replica-state.ts";
-import { Partition } from "../partition.ts";
+import type { Partition } from "../partition.ts";
+import { testPartition } from "../testing/test-partition.ts";
 import { FailedReplicas } from "./failed-replicas.ts";
 
 const TOPIC_ID = "1".repeat(32);
@@ -24,39 +24,8 @@ function replicaOf(index: number, fields: Partial<PartitionImage> = {}): Partiti
     partitionEpoch: 1,
     ...fields,
   };
-  return new Partition({
-    key: { topicId: TOPIC_ID, partition: index },
-    topic: "orders",
-    replica: new ReplicaState(new MemoryPartitionLog()),
-    config: {
-      minInsyncReplicas: 1,
-      maxMessageBytes: 1e6,
-      unsyncedRecordsMax: 0,
-      segmentBytes: 1e6,
-      segmentMs: 604_800_000,
-      logAppendTime: false,
-      compaction: null,
-      retention: null,
-    },
-    image,
-    host: {
-      self: 1,
-      logger: new FakeLogger(),
-      lagMaxMs: 1000,
-      monotonicMs: () => 0,
-      nowMs: () => 0,
-      defer: (callback) => queueMicrotask(callback),
-      liveIncarnation: () => undefined,
-      canWrite: () => true,
-      connectedIncarnation: () => undefined,
-      proposeIsr: () => {},
-      appended: () => {},
-      highWatermarkAdvanced: () => {},
-      deletionWaits: () => {},
-      durableAdvanced: () => {},
-      failed: () => {},
-    },
-  });
+  const host = { defer: (callback: () => void) => queueMicrotask(callback) };
+  return testPartition({ topic: "orders", topicId: TOPIC_ID, log: new MemoryPartitionLog(), image, host });
 }
 
 function setup() {

@@ -2,23 +2,13 @@ import { encodeBatch } from "@chronik/kafka-protocol";
 import type { CommandResult } from "../../../metadata/command.ts";
 import { NO_LEADER, type PartitionImage } from "../../../metadata/image.ts";
 import { MemoryPartitionLog } from "../../../testing/memory-partition-log.ts";
-import { RecordingLogger } from "../../../testing/recording-connection.ts";
 import { checkProducedBatch } from "../append/produced-batch.ts";
-import { type LeaderBatch, ReplicaState } from "../log/replica-state.ts";
-import { Partition } from "../partition.ts";
+import type { LeaderBatch } from "../log/replica-state.ts";
 import type { IsrChange, ReplicaFailure } from "../partition-host.ts";
+import { PARTITION_CONFIG, testPartition } from "./test-partition.ts";
 
 export const key = { topicId: "00000000000000000000000000000001", partition: 0 };
-export const config = {
-  minInsyncReplicas: 2,
-  maxMessageBytes: 1_000_000,
-  unsyncedRecordsMax: 0,
-  segmentBytes: 1_000_000,
-  segmentMs: 604_800_000,
-  logAppendTime: false,
-  compaction: null,
-  retention: null,
-};
+export const config = { ...PARTITION_CONFIG, minInsyncReplicas: 2 };
 export const PRODUCER_IDLE_MS_MAX = 86_400_000;
 const incarnations = new Map([
   [2, 22],
@@ -38,16 +28,13 @@ export function fixture(first: PartitionImage = image()) {
   const clock = { nowMs: 0 };
   const fullDisks = new Set<number>();
   const deferred: (() => void)[] = [];
-  const partition = new Partition({
-    key,
+  const partition = testPartition({
     topic: "topic",
-    replica: new ReplicaState(log),
+    topicId: key.topicId,
+    log,
     config,
     image: image({ leader: NO_LEADER, leaderEpoch: 4 }),
     host: {
-      self: 1,
-      logger: new RecordingLogger(),
-      lagMaxMs: 1000,
       producerIdleMsMax: () => PRODUCER_IDLE_MS_MAX,
       monotonicMs: () => clock.nowMs,
       nowMs: () => clock.nowMs,
@@ -56,10 +43,6 @@ export function fixture(first: PartitionImage = image()) {
       canWrite: (node) => !fullDisks.has(node),
       connectedIncarnation: (node) => incarnations.get(node),
       proposeIsr: (change, respond) => proposals.push({ change, respond }),
-      appended: () => {},
-      highWatermarkAdvanced: () => {},
-      deletionWaits: () => {},
-      durableAdvanced: () => {},
       failed: (failure) => failures.push(failure),
     },
   });

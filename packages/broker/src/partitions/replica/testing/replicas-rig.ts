@@ -11,6 +11,7 @@ import { checkProducedBatch } from "../append/produced-batch.ts";
 import { ReplicaManager } from "../lifecycle/replica-manager.ts";
 import { kafkaBatchFraming } from "../log/batch-framing.ts";
 import type { Partition } from "../partition.ts";
+import { PARTITION_CONFIG } from "./test-partition.ts";
 
 const SELF = 1;
 const RULES = { bytesMax: 1e6, zstd: true, appendTimeMs: null, keysNeeded: null };
@@ -159,16 +160,7 @@ export class ReplicasRig {
       wal: this.wal,
       stats: this.stats,
       replicaLagMaxMs: 30_000,
-      partitionConfig: () => ({
-        minInsyncReplicas: 1,
-        maxMessageBytes: 1e6,
-        unsyncedRecordsMax: 0,
-        segmentBytes: 1e6,
-        segmentMs: 604_800_000,
-        logAppendTime: false,
-        compaction: null,
-        retention: null,
-      }),
+      partitionConfig: () => PARTITION_CONFIG,
       proposeIsr: () => {},
       proposeOffers: ({ nodeEpoch, replicas }, done) => {
         const command = { kind: "offerReplicas", nodeId: SELF, nodeEpoch, replicas } as const;
