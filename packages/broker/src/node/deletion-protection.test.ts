@@ -1,7 +1,6 @@
 import {
   alterConfigs,
   createPartitions,
-  createTopics,
   deleteRecords,
   deleteTopics,
   describeConfigs,
@@ -36,12 +35,6 @@ beforeEach(() => {
 });
 
 const imageOf = (name: string) => topicNamed(assemblyOf(sim.node)!.log.metadata.image, name);
-
-function create(name: string, own: Record<string, string>): void {
-  const configs = Object.entries(own).map(([name, value]) => ({ name, value }));
-  const topics = [{ name, numPartitions: 1, replicationFactor: 1, configs }];
-  expect(client.ask(createTopics, { topics, timeoutMs })!.topics[0]!.errorCode).toBe(0);
-}
 
 function alterRequest(resourceName: string, changes: readonly Change[], resourceType = TOPIC) {
   const configs = changes.map(([name, value, configOperation = SET]) => ({ name, value, configOperation }));
@@ -88,8 +81,8 @@ describe.each<[string, () => void]>([
   [OFFSETS, useGroups],
   ["__transaction_state", useTransactions],
   ["__share_group_state", useShareState],
-  ["_schemas", () => create("_schemas", { "cleanup.policy": "compact" })],
-  ["orders", () => create("orders", { [PROTECTION]: "true", "retention.ms": "-1" })],
+  ["_schemas", () => client.addTopic("_schemas", { "cleanup.policy": "compact" })],
+  ["orders", () => client.addTopic("orders", { [PROTECTION]: "true", "retention.ms": "-1" })],
 ])("%s", (name, use) => {
   it("is protected until a separate request disables the protection", () => {
     use();
@@ -128,7 +121,7 @@ describe.each<[string, () => void]>([
 });
 
 it("a deletion that was proposed before the protection was applied is rejected", () => {
-  create("orders", {});
+  client.addTopic("orders");
   const protecting = client.send(incrementalAlterConfigs, alterRequest("orders", [[PROTECTION, "true"]]));
   const deleting = client.send(deleteTopics, { topics: [{ name: "orders" }], timeoutMs });
   expect(imageOf("orders")!.configs.has(PROTECTION)).toBe(false);
@@ -138,7 +131,7 @@ it("a deletion that was proposed before the protection was applied is rejected",
 
 it("removing an override cannot shorten the retention, and a replacement keeps the protection", () => {
   client.ask(incrementalAlterConfigs, alterRequest("", [["log.retention.ms", "60000"]], BROKER));
-  create("orders", { [PROTECTION]: "true", "cleanup.policy": "compact", "retention.ms": "-1" });
+  client.addTopic("orders", { [PROTECTION]: "true", "cleanup.policy": "compact", "retention.ms": "-1" });
   for (const { errorCode } of [
     alter("orders", ["retention.ms", null, DELETE]),
     alter("orders", ["cleanup.policy", null, DELETE]),
@@ -155,8 +148,8 @@ it("removing an override cannot shorten the retention, and a replacement keeps t
 });
 
 it.each(["", "1"])("a changed default of broker '%s' does not reach protected topics", (broker) => {
-  create("created", { [PROTECTION]: "true" });
-  for (const name of ["altered", "_schemas", "plain"]) create(name, {});
+  client.addTopic("created", { [PROTECTION]: "true" });
+  for (const name of ["altered", "_schemas", "plain"]) client.addTopic(name);
   expect(alter("altered", [PROTECTION, "true"]).errorCode).toBe(0);
   const retentions = () =>
     ["created", "altered", "_schemas", "plain"].map((name) => {
@@ -172,7 +165,7 @@ it.each(["", "1"])("a changed default of broker '%s' does not reach protected to
 });
 
 it("the group coordinator starts afresh after its topic was deleted", () => {
-  create("t", {});
+  client.addTopic("t");
   const commit = (committedOffset: number) => {
     useGroups();
     const request = { groupId: "g", topics: [{ name: "t", partitions: [{ partitionIndex: 0, committedOffset }] }] };

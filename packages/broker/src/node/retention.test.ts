@@ -1,11 +1,4 @@
-import {
-  deleteRecords,
-  errorCodes,
-  fetch,
-  findCoordinator,
-  incrementalAlterConfigs,
-  offsetForLeaderEpoch,
-} from "@chronik/kafka-protocol";
+import { deleteRecords, errorCodes, fetch, findCoordinator, offsetForLeaderEpoch } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it } from "vitest";
 import { STANDARD_TOPIC_CONFIG } from "../config/index.ts";
 import { SimClient } from "../testing/sim-client.ts";
@@ -25,13 +18,6 @@ beforeEach(() => {
   client.produceAcked("t", ["a", "b", "c"]);
 });
 
-function configure(name: string, value: string): void {
-  const configs = [{ name, configOperation: 0, value }];
-  const resources = [{ resourceType: 2, resourceName: "t", configs }];
-  const { responses } = client.ask(incrementalAlterConfigs, { resources, validateOnly: false })!;
-  expect(responses[0]).toMatchObject({ errorCode: 0 });
-}
-
 function deleteBefore(offset: number, name = "t", partitionIndex = 0) {
   const topics = [{ name, partitions: [{ partitionIndex, offset }] }];
   const { errorCode, lowWatermark } = client.ask(deleteRecords, { topics, timeoutMs: 1000 })!.topics[0]!.partitions[0]!;
@@ -50,27 +36,27 @@ describe("retention", () => {
   it("deletes expired segments, including the active one, and continues at the next offset", () => {
     sim.advance(5000);
     expect(offsets()).toEqual([0, 3]);
-    configure("retention.ms", "1000");
+    client.configure("topic", "t", { "retention.ms": 1000 });
     sim.eventually(() => client.offset("t", EARLIEST) === 3);
     expect(fetchFrom(2)).toMatchObject({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE, logStartOffset: 3 });
-    configure("retention.ms", "-1");
+    client.configure("topic", "t", { "retention.ms": -1 });
     expect(client.produce("t", ["d"])).toMatchObject({ errorCode: 0, baseOffset: 3 });
     sim.advance(5000);
     expect(client.consume("t")).toEqual(["d"]);
   });
 
   it("deletes segments beyond retention.bytes", () => {
-    configure("retention.bytes", "0");
+    client.configure("topic", "t", { "retention.bytes": 0 });
     sim.eventually(() => client.offset("t", EARLIEST) === 3);
   });
 
   it("logs what it deletes, and why", () => {
     const logged = () => sim.logger.lines.filter(({ message }) => message === "records deleted by retention");
-    configure("retention.ms", "1000");
+    client.configure("topic", "t", { "retention.ms": 1000 });
     sim.eventually(() => logged().length > 0);
     client.produceAcked("t", ["d"]);
-    configure("retention.ms", "-1");
-    configure("retention.bytes", "0");
+    client.configure("topic", "t", { "retention.ms": -1 });
+    client.configure("topic", "t", { "retention.bytes": 0 });
     sim.eventually(() => logged().length > 1);
     sim.advance(5000);
     const where = { topic: "t", partition: 0 };
@@ -81,7 +67,7 @@ describe("retention", () => {
   });
 
   it("survives a power failure", () => {
-    configure("retention.bytes", "0");
+    client.configure("topic", "t", { "retention.bytes": 0 });
     sim.eventually(() => client.offset("t", EARLIEST) === 3);
     sim.advance(100);
     sim.cutPower();
@@ -164,8 +150,8 @@ describe("on a full disk", () => {
 
   it.each([
     ["trimming", () => deleteBefore(-1)],
-    ["retention.ms", () => configure("retention.ms", "1000")],
-    ["retention.bytes=0", () => configure("retention.bytes", "0")],
+    ["retention.ms", () => client.configure("topic", "t", { "retention.ms": 1000 })],
+    ["retention.bytes=0", () => client.configure("topic", "t", { "retention.bytes": 0 })],
   ])("%s frees the only segment", (_name, remedy) => {
     fill(10_000_000);
     remedy();
@@ -175,7 +161,7 @@ describe("on a full disk", () => {
 
   it.each([
     ["trimming", () => deleteBefore(20)],
-    ["retention.bytes", () => configure("retention.bytes", "100000")],
+    ["retention.bytes", () => client.configure("topic", "t", { "retention.bytes": 100000 })],
   ])("%s frees a part of a topic with the default segment size", (_name, remedy) => {
     fill(STANDARD_TOPIC_CONFIG.segmentBytes);
     remedy();
@@ -185,7 +171,7 @@ describe("on a full disk", () => {
 
   it("warns if retention.bytes must keep the only segment", () => {
     fill(10_000_000);
-    configure("retention.bytes", "100000");
+    client.configure("topic", "t", { "retention.bytes": 100000 });
     sim.eventually(() => sim.logger.lines.some(({ message }) => message.startsWith("retention.bytes frees no space")));
     expect(client.offset("t", EARLIEST)).toBe(0);
   });

@@ -1,4 +1,4 @@
-import { createTopics, deleteTopics, errorCodes, incrementalAlterConfigs, metadata } from "@chronik/kafka-protocol";
+import { deleteTopics, errorCodes, metadata } from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
 import { topicNamed } from "../metadata/image.ts";
 import { SHARE_STATE_TOPIC } from "../metadata/internal-topics.ts";
@@ -18,8 +18,7 @@ function setUp() {
   const sim = new SimNode({ seed: 1, options: { shareGroups } });
   sim.start();
   const client = new SimClient(sim);
-  const topics = [{ name: "jobs", numPartitions: 1, replicationFactor: 1 }];
-  const { topicId } = client.ask(createTopics, { topics, timeoutMs: 1000 })!.topics[0]!;
+  const topicId = client.addTopic("jobs");
   const key = { groupId: "workers", topicId, partition: 0 };
   const parts = () => assemblyOf(sim.node)!;
   const run = (call: (store: ShareStateStore, done: (result: unknown) => void) => void): unknown => {
@@ -88,8 +87,8 @@ test("keeps the log short without losing the state of an idle share partition", 
   const idle = { ...key, groupId: "idle" };
   initialize(7, idle);
   initialize(1);
-  const configs = [{ name: "cleanup.policy", configOperation: 0, value: "compact" }];
-  client.ask(incrementalAlterConfigs, { resources: [{ resourceType: 2, resourceName: SHARE_STATE_TOPIC, configs }] });
+  client.configure("topic", SHARE_STATE_TOPIC, { "deletion.protection.enable": false });
+  client.configure("topic", SHARE_STATE_TOPIC, { "cleanup.policy": "compact" });
   expect(log().config).toMatchObject({ compaction: null, retention: null });
   const batches = Array.from({ length: 150 }, (_, index) => acknowledged(2 * index));
   for (const batch of batches) write({ batches: [batch] });

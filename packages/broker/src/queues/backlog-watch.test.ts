@@ -1,4 +1,4 @@
-import { acknowledgeTypes, createTopics, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
+import { acknowledgeTypes, errorCodes } from "@chronik/kafka-protocol";
 import { listUnfinishedJobs } from "@chronik/kafka-protocol/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { assemblyOf } from "../node/broker-node.ts";
@@ -10,12 +10,8 @@ const QUEUE = { "chronik.queue.enable": "true" };
 
 function start(topicConfigs: Record<string, string>, groups: Record<string, Record<string, string>>) {
   const rig = new ShareRig();
-  const configs = Object.entries({ "retention.ms": "1000", ...topicConfigs }).map(([name, value]) => ({ name, value }));
   for (const [group, settings] of Object.entries(groups)) rig.configure(settings, group);
-  const resources = [
-    { resourceType: 2, resourceName: "jobs", configs: configs.map((each) => ({ ...each, configOperation: 0 })) },
-  ];
-  expect(rig.client.ask(incrementalAlterConfigs, { resources })!.responses[0]!.errorMessage).toBeNull();
+  rig.client.configure("topic", "jobs", { "retention.ms": 1000, ...topicConfigs });
   rig.produce([4, 4]);
   const node = () => assemblyOf(rig.sim.node)!;
   return {
@@ -120,9 +116,7 @@ test("a failed job of a queue waits for the default dead-letter topic, unless th
     [1, 6, accept],
   ]);
   expect([startOffset(), list()[0]]).toEqual([0, [0, 0, 3]]);
-  const configs = [{ name: "errors.deadletterqueue.group.enable", value: "true" }];
-  const topics = [{ name: "dlq.jobs", numPartitions: 1, replicationFactor: 1, configs }];
-  const { topicId } = rig.client.ask(createTopics, { topics, timeoutMs: 5000 })!.topics[0]!;
+  const topicId = rig.client.addTopic("dlq.jobs", { "errors.deadletterqueue.group.enable": true });
   expect(startOffset()).toBe(7);
   rig.configure({ "errors.deadletterqueue.topic.name": "" });
   member.acknowledge([[7, 7, reject]]);

@@ -1,6 +1,8 @@
 import {
   type AnyApi,
+  createTopics,
   fetch,
+  incrementalAlterConfigs,
   listOffsets,
   metadata,
   produce,
@@ -13,6 +15,11 @@ import type { SimNode } from "./sim-node.ts";
 import { consumeValues, produceBody } from "./text-records.ts";
 
 export { produceBody };
+
+const RESOURCE_TYPES = { topic: 2, broker: 4, group: 32 };
+const SET = 0;
+
+type Settings = Readonly<Record<string, string | number | boolean>>;
 
 /** A Kafka client of a simulated node, which waits in simulated time. */
 export class SimClient {
@@ -54,6 +61,22 @@ export class SimClient {
     });
   }
 
+  /** Creates a topic with CreateTopics, and returns its id. @throws Error if the node rejects it. */
+  addTopic(name: string, settings: Settings = {}, numPartitions = 1): string {
+    const topics = [{ name, numPartitions, replicationFactor: 1, configs: configsOf(settings) }];
+    const { errorCode, errorMessage, topicId } = this.ask(createTopics, { topics, timeoutMs: 5000 })!.topics[0]!;
+    if (errorCode !== 0) throw new Error(`creating ${name} failed with error ${errorCode}: ${errorMessage}`);
+    return topicId;
+  }
+
+  /** Sets configurations with IncrementalAlterConfigs. @throws Error if the node rejects them. */
+  configure(type: keyof typeof RESOURCE_TYPES, resourceName: string, settings: Settings): void {
+    const configs = configsOf(settings).map((config) => ({ ...config, configOperation: SET }));
+    const resources = [{ resourceType: RESOURCE_TYPES[type], resourceName, configs }];
+    const { errorCode, errorMessage } = this.ask(incrementalAlterConfigs, { resources })!.responses[0]!;
+    if (errorCode !== 0) throw new Error(`configuring ${resourceName} failed with error ${errorCode}: ${errorMessage}`);
+  }
+
   /** Produces text records; undefined if there was no response. */
   produce(
     topic: string,
@@ -80,4 +103,8 @@ export class SimClient {
     const partition = this.ask(listOffsets, { replicaId: -1, topics }, { version: 8 })?.topics[0]?.partitions[0];
     return partition?.errorCode === 0 ? partition.offset : undefined;
   }
+}
+
+function configsOf(settings: Settings): { name: string; value: string }[] {
+  return Object.entries(settings).map(([name, value]) => ({ name, value: String(value) }));
 }

@@ -115,12 +115,8 @@ it("counts a queue's dead letters before and after some are sent back", () => {
 
 it("reports the delayed jobs of a queue, and how late they are", () => {
   const { sim, client } = started();
-  const create = (name: string, settings: Record<string, string>) => {
-    const configs = Object.entries(settings).map(([setting, value]) => ({ name: setting, value }));
-    client.ask(createTopics, { topics: [{ name, numPartitions: 1, replicationFactor: 1, configs }], timeoutMs: 5000 });
-  };
-  create("t", { "chronik.schedule.source": "s" });
-  create("s", { "chronik.schedule.target": "t", "cleanup.policy": "compact" });
+  client.addTopic("t", { "chronik.schedule.source": "s" });
+  client.addTopic("s", { "chronik.schedule.target": "t", "cleanup.policy": "compact" });
   const read = (name: string) =>
     readMetrics(sim.node.metrics).get(`chronik_schedule_${name}{topic="t",schedule_topic="s"}`);
   sim.eventually(() => read("delayed_jobs") === 0);
@@ -136,12 +132,7 @@ it("reports the delayed jobs of a queue, and how late they are", () => {
 
 it("omits the gauges of groups and queues while another node may have taken them over", () => {
   const rig = new ShareRig();
-  const configs = [
-    { name: "chronik.schedule.target", value: "jobs" },
-    { name: "cleanup.policy", value: "compact" },
-  ];
-  const topics = [{ name: "s", numPartitions: 1, replicationFactor: 1, configs }];
-  rig.client.ask(createTopics, { topics, timeoutMs: 5000 });
+  rig.client.addTopic("s", { "chronik.schedule.target": "jobs", "cleanup.policy": "compact" });
   rig.produce([1]);
   rig.member("a").fetch({ maxWaitMs: 1000 });
   const names = () => [...readMetrics(rig.sim.node.metrics).keys()].map((key) => key.split("{")[0]!);

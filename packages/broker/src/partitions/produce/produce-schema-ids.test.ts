@@ -1,11 +1,9 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import {
   checkBatchRecords,
-  createTopics,
   encodeBatch,
   errorCodes,
   findCoordinator,
-  incrementalAlterConfigs,
   initProducerId,
   produce,
 } from "@chronik/kafka-protocol";
@@ -55,8 +53,7 @@ function setUp(setting = VALUES, ports: Partial<BrokerPorts> = {}) {
   const sim: SimNode = new SimNode({ seed: 1, ports: { ...own, ...ports } });
   sim.start();
   const client = new SimClient(sim);
-  const topics = [{ name: "t", numPartitions: 1, replicationFactor: 1, configs: [{ name: setting, value: "true" }] }];
-  expect(client.ask(createTopics, { topics, timeoutMs: 5000 })?.topics[0]?.errorCode).toBe(NONE);
+  client.addTopic("t", { [setting]: true });
 
   /** Sends a batch. Returns a function that waits for the partition's response. */
   const send = (values: readonly (string | null)[], { key, ...options }: BatchOptions = {}) => {
@@ -187,7 +184,6 @@ it("a leader without a registry rejects records until validation is disabled", (
     errorCode: errorCodes.INVALID_CONFIG,
     errorMessage: expect.stringContaining("its leader runs no schema registry"),
   });
-  const configs = [{ name: VALUES, configOperation: 0, value: "false" }];
-  client.ask(incrementalAlterConfigs, { resources: [{ resourceType: 2, resourceName: "t", configs }] });
+  client.configure("topic", "t", { [VALUES]: false });
   expect(errorOf([withId(1), "plain"])).toBe(NONE);
 });

@@ -3,7 +3,6 @@ import {
   type BatchHeader,
   encodeBatch,
   errorCodes,
-  incrementalAlterConfigs,
   initProducerId,
   listOffsets,
   metadata,
@@ -216,16 +215,12 @@ it("rejects acks=all and acks=1 while an imported cluster awaits its replicas", 
   sim.start();
   client = new SimClient(sim);
   client.ask(metadata, { topics: [{ name: "t" }], allowAutoTopicCreation: true });
-  const set = (name: string, value: string) => {
-    const resources = [{ resourceType: 4, resourceName: "", configs: [{ name, configOperation: 0, value }] }];
-    expect(client.ask(incrementalAlterConfigs, { resources })!.responses[0]!.errorCode).toBe(errorCodes.NONE);
-  };
   const errorWith = (acks: number) => send(encodeBatch({ records: [recordAt(nowMs)] }), { acks })?.errorCode;
-  set("min.insync.replicas", "2");
-  set("cluster.expected.size", "3");
+  client.configure("broker", "", { "min.insync.replicas": 2 });
+  client.configure("broker", "", { "cluster.expected.size": 3 });
   expect(errorWith(-1)).toBe(errorCodes.NONE);
-  set("cluster.await.replicas", "true");
+  client.configure("broker", "", { "cluster.await.replicas": true });
   expect([errorWith(-1), errorWith(1)]).toEqual([errorCodes.NOT_ENOUGH_REPLICAS, errorCodes.NOT_ENOUGH_REPLICAS]);
-  set("cluster.expected.size", "1");
+  client.configure("broker", "", { "cluster.expected.size": 1 });
   expect(errorWith(-1)).toBe(errorCodes.NONE);
 });

@@ -1,12 +1,4 @@
-import {
-  createTopics,
-  findCoordinator,
-  incrementalAlterConfigs,
-  metadata,
-  shareAcknowledge,
-  shareFetch,
-  shareGroupHeartbeat,
-} from "@chronik/kafka-protocol";
+import { findCoordinator, metadata, shareAcknowledge, shareFetch, shareGroupHeartbeat } from "@chronik/kafka-protocol";
 import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { expect, it } from "vitest";
 import type { ShareGroupOptions } from "../../config/broker-options.ts";
@@ -14,7 +6,6 @@ import { readMetrics } from "../../testing/read-metrics.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
 
-const [TOPIC, GROUP] = [2, 32];
 const REJECT = 3;
 const ENABLE = "errors.deadletterqueue.group.enable";
 
@@ -23,15 +14,11 @@ function afterRejection(deadLetterTopic: string, shareGroups: Partial<ShareGroup
   const sim = new SimNode({ seed: 1, options: { shareGroups: { topicPartitionCount: 1, ...shareGroups } } });
   sim.start();
   const client = new SimClient(sim);
-  const set = (resourceType: number, resourceName: string, name: string, value: string) => {
-    const resources = [{ resourceType, resourceName, configs: [{ name, configOperation: 0, value }] }];
-    expect(client.ask(incrementalAlterConfigs, { resources, validateOnly: false })!.responses[0]!.errorCode).toBe(0);
-  };
   client.createTopic("jobs");
   client.produceAcked("jobs", [first, "b", "c"]);
-  set(GROUP, "g", "share.auto.offset.reset", "earliest");
-  set(GROUP, "g", "errors.deadletterqueue.copy.record.enable", "true");
-  set(GROUP, "g", "errors.deadletterqueue.topic.name", deadLetterTopic);
+  client.configure("group", "g", { "share.auto.offset.reset": "earliest" });
+  client.configure("group", "g", { "errors.deadletterqueue.copy.record.enable": "true" });
+  client.configure("group", "g", { "errors.deadletterqueue.topic.name": deadLetterTopic });
   const { topicId } = client.ask(metadata, { topics: [{ name: "jobs" }] })!.topics[0]!;
   const member = { groupId: "g", memberId: "AAAAAAAAAAAAAAAAAAAAAQ" };
   client.ask(findCoordinator, { keyType: 0, coordinatorKeys: ["g"] });
@@ -47,18 +34,18 @@ function afterRejection(deadLetterTopic: string, shareGroups: Partial<ShareGroup
   expect(acknowledged.responses[0]!.partitions[0]!.errorCode).toBe(0);
   const metric = (name: string, labels = '{group="g",topic="jobs"}') =>
     readMetrics(sim.node.metrics).get(`chronik_share_${name}${labels}`);
-  return { sim, client, set, metric };
+  return { sim, client, metric };
 }
 
 it("keeps rejected records until the dead-letter topic exists and is enabled", () => {
-  const { sim, client, set, metric } = afterRejection("dlq.jobs");
+  const { sim, client, metric } = afterRejection("dlq.jobs");
   sim.advance(3000);
-  client.ask(createTopics, { topics: [{ name: "dlq.jobs", numPartitions: 1, replicationFactor: 1 }], timeoutMs: 5000 });
+  client.addTopic("dlq.jobs");
   sim.advance(3000);
   expect(client.consume("dlq.jobs")).toEqual([]);
   expect(metric("dead_letter_failures_total", "")).toBeGreaterThan(1);
   expect(metric("lag")).toBe(3);
-  set(TOPIC, "dlq.jobs", ENABLE, "true");
+  client.configure("topic", "dlq.jobs", { [ENABLE]: "true" });
   sim.eventually(() => metric("lag") === 1);
   expect(client.consume("dlq.jobs")).toEqual(["a", "b"]);
   expect([metric("dead_lettered_records_total"), metric("in_flight_records"), metric("sessions", "")]).toEqual([
@@ -70,7 +57,7 @@ it("keeps rejected records until the dead-letter topic exists and is enabled", (
 });
 
 it("reports a finding while dead letters cannot be written", () => {
-  const { sim, client, set } = afterRejection("dlq.jobs");
+  const { sim, client } = afterRejection("dlq.jobs");
   const findings = () => client.ask(describeHealth, {})!.health!.findings;
   sim.advance(3000);
   expect(findings()).toEqual([]);
@@ -79,33 +66,33 @@ it("reports a finding while dead letters cannot be written", () => {
   expect(findings()).toMatchObject([{ kind: "stalledDeadLetters", commands: [{ args }] }]);
   expect(findings()[0]!.advice).toContain("only if you will not restore it");
   client.createTopic("dlq.jobs");
-  set(TOPIC, "dlq.jobs", ENABLE, "true");
+  client.configure("topic", "dlq.jobs", { [ENABLE]: "true" });
   sim.advance(1000);
   expect(findings()).toEqual([]);
 });
 
 it("copies a record that exceeds the limits of the dead-letter topic", () => {
   const large = "a".repeat(5000);
-  const { sim, client, set, metric } = afterRejection("dlq.jobs", {}, large);
+  const { sim, client, metric } = afterRejection("dlq.jobs", {}, large);
   client.createTopic("dlq.jobs");
-  set(TOPIC, "dlq.jobs", "max.message.bytes", "1000");
-  set(TOPIC, "dlq.jobs", ENABLE, "true");
+  client.configure("topic", "dlq.jobs", { "max.message.bytes": "1000" });
+  client.configure("topic", "dlq.jobs", { [ENABLE]: "true" });
   sim.eventually(() => metric("lag") === 1);
   expect(client.consume("dlq.jobs")).toEqual([large, "b"]);
 });
 
 it("creates the topic if the node allows that, but only with the prefix", () => {
-  const { sim, client, set, metric } = afterRejection("failed", { autoCreateDeadLetterTopics: true });
+  const { sim, client, metric } = afterRejection("failed", { autoCreateDeadLetterTopics: true });
   sim.eventually(() => metric("dead_letter_failures_total", "")! > 0);
   expect(client.offset("failed", -1)).toBeUndefined();
-  set(GROUP, "g", "errors.deadletterqueue.topic.name", "dlq.failed");
+  client.configure("group", "g", { "errors.deadletterqueue.topic.name": "dlq.failed" });
   sim.eventually(() => metric("lag") === 1);
   expect(client.consume("dlq.failed")).toEqual(["a", "b"]);
 });
 
 it("archives waiting records once the group has no dead-letter topic", () => {
-  const { sim, set, metric } = afterRejection("dlq.missing");
+  const { sim, client, metric } = afterRejection("dlq.missing");
   sim.eventually(() => metric("dead_letter_failures_total", "")! > 0);
-  set(GROUP, "g", "errors.deadletterqueue.topic.name", "");
+  client.configure("group", "g", { "errors.deadletterqueue.topic.name": "" });
   sim.eventually(() => metric("lag") === 1);
 });

@@ -4,8 +4,6 @@ import { produceBody, SimClient } from "../../../testing/sim-client.ts";
 import { SimNode, type SimNodeOptions } from "../../../testing/sim-node.ts";
 import { ShareMember, type ShareMemberOptions } from "./share-member.ts";
 
-const GROUP_RESOURCE = 32;
-
 /** A simulated node with the topic `jobs` of three partitions, which the share group `workers` reads from the start. */
 export class ShareRig {
   readonly sim: SimNode;
@@ -21,8 +19,7 @@ export class ShareRig {
   }
 
   createTopic(): void {
-    const topics = [{ name: "jobs", numPartitions: 3, replicationFactor: 1 }];
-    this.topicId = this.client.ask(kafka.createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.topicId;
+    this.topicId = this.client.addTopic("jobs", {}, 3);
     this.client.createTopic("jobs");
   }
 
@@ -38,10 +35,7 @@ export class ShareRig {
   }
 
   configure(settings: Record<string, string | number | boolean>, resourceName = "workers"): void {
-    const configs = Object.entries(settings).map(([name, value]) => ({ name, value: `${value}`, configOperation: 0 }));
-    const resources = [{ resourceType: GROUP_RESOURCE, resourceName, configs }];
-    const response = this.client.ask(kafka.incrementalAlterConfigs, { resources })!;
-    expect(response.responses[0]).toMatchObject({ errorCode: 0, errorMessage: null });
+    this.client.configure("group", resourceName, settings);
   }
 
   /** Appends one batch per size. */
