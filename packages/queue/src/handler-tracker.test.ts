@@ -27,12 +27,9 @@ it.each([
   expect(warn).toHaveBeenCalledTimes(count);
 });
 
-describe.each([
-  ["are missing", () => undefined],
-  ["are not implemented", () => failingHooks("ERR_NOT_IMPLEMENTED")],
-])("if promise hooks %s", (_, hooks) => {
+describe("if promise hooks are not implemented", () => {
   it.each(["run", "track"] as const)("a function started by %s does not wait for its own job", async (method) => {
-    const tracker = trackerWith(hooks());
+    const tracker = trackerWith(failingHooks("ERR_NOT_IMPLEMENTED"));
     tracker.open();
     const warn = vi.spyOn(process, "emitWarning");
     const status = { isRunning: true };
@@ -45,7 +42,7 @@ describe.each([
   });
 
   it("another caller waits for all jobs", async () => {
-    const tracker = trackerWith(hooks());
+    const tracker = trackerWith(failingHooks("ERR_NOT_IMPLEMENTED"));
     tracker.open();
     void tracker.run({ isRunning: true }, never, null);
     const closing = tracker.exceptWaiting(never(), () => Promise.resolve());

@@ -9,7 +9,7 @@
  * the handler.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
-// Not a named import, which fails on a runtime that lacks the member.
+// Deno has `promiseHooks` only in the default export.
 import v8 from "node:v8";
 import { nodeClock } from "@chronik/common";
 
@@ -173,9 +173,9 @@ const HOOKS: v8.HookCallbacks = {
 /** Returns the function that removes the hooks, or null if the runtime has none. */
 function addHooks(): (() => void) | null {
   try {
-    // Older versions of Deno lack the member, and Bun's functions throw.
-    return (v8.promiseHooks?.createHook(HOOKS) as (() => void) | undefined) ?? null;
+    return v8.promiseHooks.createHook(HOOKS) as () => void;
   } catch (error) {
+    // Bun has the function, but no hooks.
     if ((error as NodeJS.ErrnoException).code === "ERR_NOT_IMPLEMENTED") return null;
     throw error;
   }

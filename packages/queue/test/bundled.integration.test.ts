@@ -59,14 +59,11 @@ it.for(["before", "after"])("runs a job if the timers are replaced %s it is load
   expect(stdout).toBe("done\n");
 });
 
-it("runs a job with the globals of an older Deno, which has numeric timers and no promise hooks", async () => {
+it("lets a handler await close() on a runtime without promise hooks, such as Bun", async () => {
   const script = `
-    globalThis.Deno = {};
-    delete require("node:v8").promiseHooks;
-    for (const name of ["setTimeout", "setInterval"]) {
-      const start = globalThis[name];
-      globalThis[name] = (...args) => Number(start(...args));
-    }
+    require("node:v8").promiseHooks.createHook = () => {
+      throw Object.assign(new Error("not implemented"), { code: "ERR_NOT_IMPLEMENTED" });
+    };
     const { Queue, Worker } = require("@chronik/queue");
     const brokers = process.argv[1];
     const queue = new Queue("jobs", { brokers });
@@ -84,9 +81,8 @@ it("runs a job with the globals of an older Deno, which has numeric timers and n
   expect(stderr).not.toContain("close() or pause()");
 });
 
-it("schedules lock renewal as a microtask on Deno, so that it runs between handlers that block", async () => {
+it("schedules lock renewal as a microtask, so that it runs between handlers that block", async () => {
   const script = `
-    globalThis.Deno = {};
     let microtaskCount = 0;
     const enqueue = queueMicrotask;
     globalThis.queueMicrotask = (task) => enqueue(() => (microtaskCount++, task()));
