@@ -72,7 +72,7 @@ export function installFiles(): void {
   for (const watcher of [bindingOf("fs_event_wrap").FSEvent!, binding.StatWatcher!]) {
     forbid(watcher.prototype, "start", (args) => describeCall("fs.watch", args), USE_NO_FILES);
   }
-  // Newer versions of Node.js transfer whole files in one job.
+  // These jobs transfer whole files. The first releases of Node.js 26 do not have them.
   for (const [job, name] of Object.entries({ ReadFileJob: "readFile", WriteFileJob: "writeFile", CpDirJob: "cp" })) {
     forbid(binding[job]?.prototype ?? {}, "run", () => `called fs.${name}()`, USE_NO_FILES);
   }

@@ -15,7 +15,7 @@ type Callback = (...args: unknown[]) => void;
 interface CryptoJob {
   /** Set if the job reports to a callback. */
   ondone?: Callback;
-  /** Returns a promise for a Web Crypto job on newer versions of Node.js. */
+  /** Returns a promise if the job has no callback. */
   run(): unknown;
 }
 
@@ -31,8 +31,7 @@ const writeCallbacks = sharedState("zlib", () => new WeakMap<object, Callback>()
 
 export function installThreadPool(): void {
   for (const name of CODECS) {
-    const stream = Reflect.get(zlib, `create${name}`)?.();
-    if (stream === undefined) continue;
+    const stream = Reflect.get(zlib, `create${name}`)();
     const prototype = Object.getPrototypeOf(stream._handle);
     stream.close();
     replace(prototype, "init", {

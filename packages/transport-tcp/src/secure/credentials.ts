@@ -40,10 +40,7 @@ export interface Credentials {
   readonly judge: (socket: TLSSocket) => string | null;
 }
 
-/**
- * The only TLS 1.3 cipher suite that works with pre-shared keys in every Node.js version. All TLS 1.3 suites have
- * forward secrecy.
- */
+/** OpenSSL accepts a pre-shared key only with the SHA-256 suites. All TLS 1.3 suites have forward secrecy. */
 const KEYED_CIPHER = "TLS_AES_128_GCM_SHA256";
 
 export function keyedCredentials(given: readonly ClusterKey[]): Credentials {
