@@ -1,7 +1,8 @@
+import { cpSync, globSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { Plugin } from "esbuild";
+import { build, type Plugin } from "esbuild";
 import { defineConfig } from "tsup";
-import { libraryOptions } from "../../config/tsup.base.ts";
+import { baseOptions, tsc } from "../../config/tsup.base.ts";
 import { inlineDecoders } from "../../config/tsup.codecs.ts";
 import { licenses } from "../../config/tsup.licenses.ts";
 
@@ -17,15 +18,13 @@ const TIMERS = ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "s
 /**
  * Captures the real timers when the package is loaded, so that a test that fakes timers does not stall the queue. This
  * is a banner, because esbuild's `inject` would add code to the modules that tree shaking must remove.
- * The fake timers of Jest and Vitest, which may already be installed, have a `clock` property. The global timers of
- * older versions of Deno return numbers, which have no `unref`.
+ * The fake timers of Jest and Vitest, which may already be installed, have a `clock` property.
  * `node:timers` has no `queueMicrotask`. Only a fake one is replaced with `setImmediate`, which does not run between
  * the continuations of handlers, so that the worker cannot renew locks there.
  */
 const OWN_TIMERS = `import { ${TIMERS.map((name) => `${name} as node_${name}`)} } from "node:timers";
 const hasFakeTimers = "clock" in globalThis.setTimeout;
-const usesNodeTimers = hasFakeTimers || "Deno" in globalThis;
-const ownTimers = usesNodeTimers ? { ${TIMERS.map((name) => `${name}: node_${name}`)} } : globalThis;
+const ownTimers = hasFakeTimers ? { ${TIMERS.map((name) => `${name}: node_${name}`)} } : globalThis;
 const { ${TIMERS} } = ownTimers;
 const queueMicrotask = hasFakeTimers ? setImmediate : globalThis.queueMicrotask;`;
 
@@ -51,16 +50,36 @@ const checkContents: Plugin = {
 };
 
 export default defineConfig({
-  ...libraryOptions,
+  ...baseOptions,
   platform: "node",
   splitting: false,
   removeNodeProtocol: false,
   noExternal: [/^@chronik\//],
   esbuildOptions(options, context) {
-    libraryOptions.esbuildOptions?.(options, context);
+    baseOptions.esbuildOptions?.(options, context);
     options.conditions = ["source"];
     options.banner = { js: OWN_TIMERS };
     options.sourcesContent = false;
   },
   esbuildPlugins: [staticCodecs, inlineDecoders, checkContents, licenses],
+  async onSuccess() {
+    await tsc("-p", "tsconfig.build.json");
+    await writeCommonJs();
+  },
 });
+
+/** Converts the bundle for Jest, which cannot require an ES module. */
+async function writeCommonJs(): Promise<void> {
+  // The nearest `package.json` determines whether a declaration file is ESM or CommonJS.
+  for (const file of globSync("**/*.d.ts", { cwd: "dist" })) cpSync(join("dist", file), join("dist/cjs", file));
+  writeFileSync("dist/cjs/package.json", '{ "type": "commonjs", "sideEffects": false }\n');
+  await build({
+    entryPoints: ["dist/index.js"],
+    outdir: "dist/cjs",
+    format: "cjs",
+    platform: "node",
+    target: "node26",
+    sourcemap: true,
+    define: { "import.meta.url": "__filename" },
+  });
+}

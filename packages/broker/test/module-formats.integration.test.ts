@@ -30,27 +30,25 @@ const MODULES = [
 ];
 
 /** A module's exports, and whether `require` and `import` return the same instance. */
-type Found = Record<string, { required: string[]; imported: string[]; isOne: boolean }>;
+type Found = Record<string, { imported: string[]; isOne: boolean }>;
 
-function load(...flags: string[]): Found {
+function load(): Found {
   const script = `
     const find = async (name) => {
       const [required, imported] = [require(name), await import(name)];
       const isOne = Object.keys(imported).every((key) => required[key] === imported[key]);
-      return [name, { required: Object.keys(required), imported: Object.keys(imported), isOne }];
+      return [name, {  imported: Object.keys(imported), isOne }];
     };
     Promise.all(process.argv.slice(1).map(find)).then((all) => console.log(JSON.stringify(Object.fromEntries(all))));`;
-  return run(script, flags);
+  return run(script);
 }
 
 /** Runs a script with the module names as its arguments, and returns the JSON that it prints. */
-function run<Result>(script: string, flags: string[]): Result {
+function run<Result>(script: string): Result {
   const cwd = fileURLToPath(new URL("..", import.meta.url));
   // Clear the export conditions that these tests run with.
   const env = { ...process.env, NODE_OPTIONS: "" };
-  return JSON.parse(
-    execFileSync(process.execPath, [...flags, "-e", script, ...MODULES], { cwd, env, encoding: "utf8" }),
-  );
+  return JSON.parse(execFileSync(process.execPath, ["-e", script, ...MODULES], { cwd, env, encoding: "utf8" }));
 }
 
 test("a process that requires and imports a package has one instance of it", () => {
@@ -62,17 +60,7 @@ test("a process that requires and imports a package has one instance of it", () 
   }
 });
 
-test("a runtime that cannot require ES modules gets the same exports as CommonJS", () => {
-  for (const [name, { required, imported, isOne }] of Object.entries(load("--no-experimental-require-module"))) {
-    expect(required.filter((key) => key !== "__esModule").sort(), name).toEqual(imported.toSorted());
-    expect(isOne, name).toBe(false);
-  }
-});
-
-test.each([
-  ["ESM", []],
-  ["CommonJS", ["--no-experimental-require-module"]],
-])("the entry points of a package share their classes and functions in %s", (_format, flags) => {
+test("the entry points of a package share their classes and functions", () => {
   const directory = mkdtempSync(join(tmpdir(), "chronik-formats-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const script = `(async (directory) => {
@@ -87,5 +75,5 @@ test.each([
     await log.close();
     console.log(JSON.stringify({ isNode, isInspected, isWalError }));
   })(${JSON.stringify(directory)})`;
-  expect(run(script, flags)).toEqual({ isNode: true, isInspected: true, isWalError: true });
+  expect(run(script)).toEqual({ isNode: true, isInspected: true, isWalError: true });
 });
