@@ -13,7 +13,7 @@ describe("consumer protocol groups keep their invariants", () => {
     const simulation = new ConsumerSimulation(seed);
     simulation.run(STEPS);
     simulation.heal();
-    for (const what of simulation.history.reached.keys()) reached.add(what);
+    for (const what of simulation.history.reached) reached.add(what);
   });
 });
 

@@ -12,7 +12,7 @@ test.each(SEEDS)("groups keep their invariants through crashes and failovers, se
   const simulation = new GroupSimulation(seed);
   simulation.run(STEPS);
   simulation.heal();
-  for (const what of simulation.history.reached.keys()) reached.add(what);
+  for (const what of simulation.history.reached) reached.add(what);
 });
 
 test("the runs above covered the intended scenarios", () => {

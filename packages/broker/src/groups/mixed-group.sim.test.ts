@@ -10,7 +10,7 @@ describe("groups keep their invariants while their members switch protocols", ()
   test.each(SEEDS)("seed %i", (seed) => {
     const simulation = new ConsumerSimulation(seed, { isMixed: true });
     simulation.run(STEPS);
-    const reached = [...simulation.history.reached.keys()];
+    const reached = [...simulation.history.reached];
     simulation.heal();
     expect(reached).toEqual(expect.arrayContaining(["classic member stored", "downgrade stored"]));
   });

@@ -1,4 +1,4 @@
-import { check } from "./check.ts";
+import { check, History } from "../../coordinator/testing/history.ts";
 import { OffsetHistory } from "./offset-history.ts";
 
 /** Coverage marks that the runs must reach to be meaningful. */
@@ -33,14 +33,9 @@ export interface Owner {
  * - Only the owner's commits are acknowledged.
  * - Offsets satisfy {@link OffsetHistory}.
  */
-export class ConsumerHistory {
+export class ConsumerHistory extends History<ReachedByConsumers> {
   readonly offsets = new OffsetHistory();
-  readonly reached = new Map<ReachedByConsumers, number>();
   readonly #owners = new Map<string, Owner>();
-
-  mark(reached: ReachedByConsumers): void {
-    this.reached.set(reached, (this.reached.get(reached) ?? 0) + 1);
-  }
 
   /** Records that the coordinator assigned the partition to the member. */
   given(owner: Owner, partition: string): void {

@@ -1,15 +1,15 @@
 import { SeededRandom } from "@chronik/testkit";
 import { partitionOfKey } from "../../coordinator/partition-of-key.ts";
+import { check } from "../../coordinator/testing/history.ts";
 import { ManualTurns } from "../../testing/turns.ts";
 import { countOf, partitionsOf, type TopicPartitions, topicPartitionsOf } from "../consumer/owned-partitions.ts";
 import type { StoredRecord } from "../stored-record.ts";
-import { check } from "./check.ts";
 import { ConsumerHistory } from "./consumer-history.ts";
 import { GROUP_OPTIONS } from "./group-transcript.ts";
 import { SimClassicConsumer } from "./sim-classic-consumer.ts";
 import { type ConsumerContext, SESSION_TIMEOUT_MS, SimConsumer } from "./sim-consumer.ts";
 import { type Destination, NODE_COUNT, PARTITION_COUNT, SimCoordinators } from "./sim-coordinators.ts";
-import { SimTransactions } from "./sim-producer.ts";
+import { SimTransactions } from "./sim-offset-committer.ts";
 import { ORDERS, SimTopics } from "./sim-topics.ts";
 
 const GROUP_IDS = ["a", "b", "c"];
@@ -86,8 +86,7 @@ export class ConsumerSimulation {
 
   /** Stops injecting faults, then checks that each partition gets an owner and all members reach the same epoch. */
   heal(): void {
-    this.#coordinators.log.failures.length = 0;
-    this.#coordinators.deliverAllChanges();
+    this.#coordinators.leadership.heal();
     for (let node = 0; node < NODE_COUNT; node++) this.#topics.learnAll(node, this.#coordinators.node(node));
     // The first group ends as a classic group. The others have a consumer protocol member, and possibly classic ones.
     for (const [index, member] of this.#isMixed ? this.#members.entries() : []) {
@@ -114,10 +113,10 @@ export class ConsumerSimulation {
     else if (dice < 942) this.#removeMember(this.#random.pick(this.#members));
     else if (dice < 945) this.#topics.change();
     else if (dice < 960) this.#topics.learn(node, this.#coordinators.node(node));
-    else if (dice < 967) this.#coordinators.failover(partition, node);
+    else if (dice < 967) this.#coordinators.leadership.failover(partition, node);
     else if (dice < 972) this.#restartNode(node);
     else if (dice < 985) this.#failAppend();
-    else this.#coordinators.deliverOneChange();
+    else this.#coordinators.leadership.deliverOneChange();
   }
 
   #act(): void {
@@ -147,7 +146,7 @@ export class ConsumerSimulation {
   }
 
   #failAppend(): void {
-    if (this.#coordinators.failAppend()) this.history.mark("commit in doubt");
+    if (this.#coordinators.leadership.failAppend()) this.history.mark("commit in doubt");
   }
 
   #restartNode(node: number): void {

@@ -1,4 +1,4 @@
-import { check } from "./check.ts";
+import { check, History } from "../../coordinator/testing/history.ts";
 import { OffsetHistory } from "./offset-history.ts";
 
 /** Partitions of the only topic in the simulation. */
@@ -28,16 +28,11 @@ export type Reached =
  * - Only commits from the latest generation with a delivered assignment are acknowledged.
  * - Offsets satisfy {@link OffsetHistory}.
  */
-export class GroupHistory {
+export class GroupHistory extends History<Reached> {
   readonly offsets = new OffsetHistory();
-  readonly reached = new Map<Reached, number>();
   readonly #owners = new Map<string, string>();
   readonly #assignments = new Map<string, string>();
   readonly #newestGeneration = new Map<string, number>();
-
-  mark(reached: Reached): void {
-    this.reached.set(reached, (this.reached.get(reached) ?? 0) + 1);
-  }
 
   /** `identity` is stable across restarts of a static member. */
   assigned(member: { groupId: string; generationId: number; identity: string }, partitions: readonly number[]): void {

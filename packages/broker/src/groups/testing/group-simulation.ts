@@ -1,14 +1,14 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SeededRandom } from "@chronik/testkit";
 import { partitionOfKey } from "../../coordinator/partition-of-key.ts";
+import { check } from "../../coordinator/testing/history.ts";
 import { ManualTurns } from "../../testing/turns.ts";
 import type { TopicNames } from "../topic-names.ts";
-import { check } from "./check.ts";
 import { GroupHistory, TOPIC_PARTITIONS } from "./group-history.ts";
 import { GROUP_OPTIONS } from "./group-transcript.ts";
 import { type Destination, NODE_COUNT, PARTITION_COUNT, SimCoordinators } from "./sim-coordinators.ts";
 import { SimMember } from "./sim-member.ts";
-import { SimProducer, SimTransactions } from "./sim-producer.ts";
+import { SimOffsetCommitter, SimTransactions } from "./sim-offset-committer.ts";
 
 const GROUP_IDS = ["a", "b", "c"];
 const MEMBERS_PER_GROUP = 3;
@@ -29,14 +29,20 @@ export class GroupSimulation {
   readonly #coordinators: SimCoordinators;
   readonly #members: SimMember[] = [];
   readonly #transactions: SimTransactions;
-  readonly #producers: readonly SimProducer[];
+  readonly #producers: readonly SimOffsetCommitter[];
 
   constructor(seed: number) {
     this.#random = new SeededRandom(seed);
     this.#transactions = new SimTransactions(this.#turns, this.#random);
     this.#producers = [...GROUP_IDS, ...GROUP_IDS].map((groupId, producerId) => {
       const { history } = this;
-      return new SimProducer({ groupId, producerId, transactions: this.#transactions, history, random: this.#random });
+      return new SimOffsetCommitter({
+        groupId,
+        producerId,
+        transactions: this.#transactions,
+        history,
+        random: this.#random,
+      });
     });
     this.#coordinators = new SimCoordinators({
       random: this.#random,
@@ -74,9 +80,8 @@ export class GroupSimulation {
    * pending.
    */
   heal(): void {
-    this.#coordinators.log.failures.length = 0;
     for (const double of this.#members.splice(GROUP_IDS.length * MEMBERS_PER_GROUP)) double.restart();
-    this.#coordinators.deliverAllChanges();
+    this.#coordinators.leadership.heal();
     for (let round = 0; round < 400; round++) {
       for (const member of this.#members)
         member.act(this.#destination(member.groupId, { right: true }), { calm: true });
@@ -114,7 +119,7 @@ export class GroupSimulation {
     else if (dice < 970) this.#failover(partition, this.#random.below(NODE_COUNT));
     else if (dice < 975) this.#restartNode(this.#random.below(NODE_COUNT));
     else if (dice < 985) this.#failAppend();
-    else this.#coordinators.deliverOneChange();
+    else this.#coordinators.leadership.deliverOneChange();
   }
 
   #act(): void {
@@ -125,7 +130,7 @@ export class GroupSimulation {
     member.act(this.#destination(member.groupId, { right: this.#random.percent(80) }), { calm: false });
   }
 
-  #produce(producer: SimProducer, { right }: { right: boolean }): void {
+  #produce(producer: SimOffsetCommitter, { right }: { right: boolean }): void {
     producer.act(this.#destination(producer.groupId, { right }), partitionOfKey(producer.groupId, PARTITION_COUNT));
   }
 
@@ -161,11 +166,11 @@ export class GroupSimulation {
 
   /** Makes the next append fail, or be written without enough replicas. */
   #failAppend(): void {
-    if (this.#coordinators.failAppend()) this.history.mark("commit in doubt");
+    if (this.#coordinators.leadership.failAppend()) this.history.mark("commit in doubt");
   }
 
   #failover(partition: number, node: number): void {
-    this.#coordinators.failover(partition, node);
+    this.#coordinators.leadership.failover(partition, node);
     this.history.mark("loaded");
   }
 

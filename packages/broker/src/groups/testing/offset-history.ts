@@ -1,4 +1,4 @@
-import { check } from "./check.ts";
+import { check } from "../../coordinator/testing/history.ts";
 
 /** Checks that a committed offset never falls below one that was acknowledged or previously fetched. */
 export class OffsetHistory {

@@ -1,20 +1,15 @@
 import { consumerProtocolAssignment, consumerProtocolSubscription, errorCodes } from "@chronik/kafka-protocol";
+import { check } from "../../coordinator/testing/history.ts";
 import type { JoinResult, SyncRequest, SyncResult } from "../group-messages.ts";
-import { check } from "./check.ts";
 import type { Owner } from "./consumer-history.ts";
 import { joinRequest } from "./coordinator-bench.ts";
 import { type ConsumerContext, REBALANCE_TIMEOUT_MS, SESSION_TIMEOUT_MS } from "./sim-consumer.ts";
 import type { Destination } from "./sim-coordinators.ts";
+import { COORDINATOR_ERRORS, SimRequests } from "./sim-requests.ts";
 import { ORDERS } from "./sim-topics.ts";
 
 const VERSION = 3;
 const { ILLEGAL_GENERATION, MEMBER_ID_REQUIRED, NONE, REBALANCE_IN_PROGRESS, UNKNOWN_MEMBER_ID } = errorCodes;
-
-const COORDINATOR_ERRORS: ReadonlySet<number> = new Set([
-  errorCodes.NOT_COORDINATOR,
-  errorCodes.COORDINATOR_NOT_AVAILABLE,
-  errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
-]);
 
 /** Simulates a consumer of `orders` with `group.protocol=classic`, which is either eager or cooperative (KIP-429). */
 export class SimClassicConsumer implements Owner {
@@ -31,8 +26,7 @@ export class SimClassicConsumer implements Owner {
   /** When it sent the last request that confirmed its assignment. */
   #confirmedMs = Number.NEGATIVE_INFINITY;
   #isRemovedByOperator = false;
-  /** Responses to other requests are ignored. */
-  #pending: { readonly to: Destination } | null = null;
+  readonly #requests = new SimRequests();
 
   constructor(options: { groupId: string; instanceId: string | null; around: ConsumerContext }) {
     this.groupId = options.groupId;
@@ -56,7 +50,7 @@ export class SimClassicConsumer implements Owner {
 
   /** Simulates a crash and restart. */
   restart(): void {
-    this.#pending = null;
+    this.#requests.abandon();
     this.#onError(UNKNOWN_MEMBER_ID);
   }
 
@@ -69,7 +63,7 @@ export class SimClassicConsumer implements Owner {
 
   /** Drops the pending request if its node has died. */
   notice(): void {
-    if (this.#pending?.to.isDead()) this.#pending = null;
+    if (this.#requests.isLost) this.#requests.abandon();
   }
 
   removedByOperator(): void {
@@ -77,8 +71,8 @@ export class SimClassicConsumer implements Owner {
   }
 
   act(to: Destination, { calm }: { calm: boolean }): void {
-    if (this.#pending !== null) {
-      if (!calm && this.#context.random.percent(5)) this.#pending = null;
+    if (this.#requests.isWaiting) {
+      if (!calm && this.#context.random.percent(5)) this.#requests.abandon();
     } else if (this.#next === "join") this.#join(to);
     else if (this.#next === "heartbeat") this.#heartbeat(to);
     else this.#sync(to, this.#next);
@@ -95,7 +89,7 @@ export class SimClassicConsumer implements Owner {
       protocols: [{ name: "range", metadata: consumerProtocolSubscription.encode(subscription, VERSION) }],
       knowsMemberIdRequired: true,
     });
-    const onResponse = this.#track<JoinResult>(to, (response) => {
+    const onResponse = this.#requests.track<JoinResult>(to, (response) => {
       if (response.errorCode !== NONE && response.errorCode !== MEMBER_ID_REQUIRED) {
         return this.#onError(response.errorCode);
       }
@@ -114,7 +108,7 @@ export class SimClassicConsumer implements Owner {
     const assignments = leads ? assign(joined, this.#context.ordersPartitionCount()) : [];
     const { protocolType, protocolName } = joined;
     this.#next = "join";
-    const onResponse = this.#track<SyncResult>(to, ({ errorCode, assignment }) => {
+    const onResponse = this.#requests.track<SyncResult>(to, ({ errorCode, assignment }) => {
       if (errorCode !== NONE) return this.#onError(errorCode);
       const topics =
         assignment.length === 0 ? [] : consumerProtocolAssignment.decode(assignment).value.assignedPartitions;
@@ -159,16 +153,6 @@ export class SimClassicConsumer implements Owner {
   #identity() {
     const { groupId, memberId, instanceId: groupInstanceId, epoch: generationId } = this;
     return { groupId, memberId, groupInstanceId, generationId };
-  }
-
-  #track<Result>(to: Destination, then: (response: Result) => void): (response: Result) => void {
-    const pending = { to };
-    this.#pending = pending;
-    return (response) => {
-      if (this.#pending !== pending || to.isDead()) return;
-      this.#pending = null;
-      then(response);
-    };
   }
 }
 

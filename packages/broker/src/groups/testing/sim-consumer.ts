@@ -1,12 +1,13 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
+import { check } from "../../coordinator/testing/history.ts";
 import type { HeartbeatRequest, HeartbeatResult } from "../consumer/heartbeat-messages.ts";
 import { LEAVE_GROUP_EPOCH, LEAVE_STATIC_MEMBER_EPOCH } from "../consumer/member.ts";
 import { partitionsOf, type TopicPartitions } from "../consumer/owned-partitions.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
-import { check } from "./check.ts";
 import type { ConsumerHistory, Owner } from "./consumer-history.ts";
 import type { Destination } from "./sim-coordinators.ts";
+import { COORDINATOR_ERRORS, SimRequests } from "./sim-requests.ts";
 import { ORDERS } from "./sim-topics.ts";
 
 export const SESSION_TIMEOUT_MS = 15_000;
@@ -39,13 +40,6 @@ interface Before {
 }
 
 const { FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, UNRELEASED_INSTANCE_ID } = errorCodes;
-
-/** Retriable errors during a coordinator change or while the log has too few replicas. */
-const RETRIABLE_ERRORS: ReadonlySet<number> = new Set([
-  errorCodes.NOT_COORDINATOR,
-  errorCodes.COORDINATOR_NOT_AVAILABLE,
-  errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
-]);
 
 const COMMIT_REJECTIONS: ReadonlySet<number> = new Set([
   errorCodes.STALE_MEMBER_EPOCH,
@@ -82,9 +76,7 @@ export class SimConsumer implements Owner {
   /** The last request sent before the member was removed; null if it has rejoined since. */
   #removedBefore: number | null = null;
   #before: Before | null = null;
-  /** Number of the current request. Responses to other requests are ignored. */
-  #request = 0;
-  #waitingAt: Destination | null = null;
+  readonly #requests = new SimRequests();
 
   constructor(options: { groupId: string; instanceId: string | null; around: ConsumerContext }) {
     this.groupId = options.groupId;
@@ -135,12 +127,12 @@ export class SimConsumer implements Owner {
 
   /** Drops the pending request if its node has died. */
   notice(): void {
-    if (this.#waitingAt?.isDead()) this.#loseResponse();
+    if (this.#requests.isLost) this.#loseResponse();
   }
 
   /** Records that an admin client removed the member. */
   removedByOperator(): void {
-    this.#removedBefore = this.#request;
+    this.#removedBefore = this.#requests.current;
     this.#history.mark("removed by an operator");
   }
 
@@ -149,7 +141,7 @@ export class SimConsumer implements Owner {
     const isLate = this.#before !== null && this.#before.memberEpoch < this.#epoch;
     if (!calm && isLate && this.#random.percent(5)) this.#sendCommit(to, this.#before!);
     if (this.#toRevoke.size > 0 && this.#random.percent(calm ? 50 : 20)) this.#revoke();
-    if (this.#waitingAt !== null) {
+    if (this.#requests.isWaiting) {
       if (!calm && this.#random.percent(5)) this.#loseResponse();
       return;
     }
@@ -189,7 +181,7 @@ export class SimConsumer implements Owner {
     const hasGivenUp = this.#toRevoke.size === 0;
     const lastResponseMs = this.#lastResponseMs;
     if (to.isLeader()) this.#lastResponseMs = sentMs;
-    const onResponse = this.#track<HeartbeatResult>(to, (response) => {
+    const onResponse = this.#requests.track<HeartbeatResult>(to, (response) => {
       if (response.errorCode !== errorCodes.NONE) return this.#onError(to, response.errorCode);
       const isTrue = to.isLeader();
       this.#isUpToDate = isTrue;
@@ -209,7 +201,7 @@ export class SimConsumer implements Owner {
 
   /** `isTrue`: the response is from the actual coordinator, not from a deposed one. */
   #onHeartbeat(response: HeartbeatResult, isTrue: boolean): void {
-    if (isTrue && this.#epoch === 0 && this.#request > (this.#removedBefore ?? 0)) this.#removedBefore = null;
+    if (isTrue && this.#epoch === 0 && this.#requests.current > (this.#removedBefore ?? 0)) this.#removedBefore = null;
     this.#memberId = response.memberId;
     this.#epoch = response.memberEpoch;
     if (!isTrue) this.#history.mark("response from a deposed leader");
@@ -252,7 +244,7 @@ export class SimConsumer implements Owner {
 
   #onError(to: Destination, error: number): void {
     this.#lastSent = null;
-    if (RETRIABLE_ERRORS.has(error)) {
+    if (COORDINATOR_ERRORS.has(error)) {
       this.#isUpToDate = false;
       return;
     }
@@ -261,7 +253,7 @@ export class SimConsumer implements Owner {
       const isExplained = isFenced ? !this.#isUpToDate : this.#epoch === 0 || this.mayBeRemoved;
       check(isExplained || !to.isLeader(), `${this.name} was fenced without a reason: ${error}`);
       this.#history.mark("fenced");
-      if (error === UNKNOWN_MEMBER_ID) this.#removedBefore = this.#request;
+      if (error === UNKNOWN_MEMBER_ID) this.#removedBefore = this.#requests.current;
       this.#loseAll();
       return;
     }
@@ -305,7 +297,7 @@ export class SimConsumer implements Owner {
         return;
       }
       check(
-        RETRIABLE_ERRORS.has(error!) || COMMIT_REJECTIONS.has(error!),
+        COORDINATOR_ERRORS.has(error!) || COMMIT_REJECTIONS.has(error!),
         `${this.name} received unexpected commit error ${error}`,
       );
       if (!COMMIT_REJECTIONS.has(error!)) return;
@@ -340,25 +332,10 @@ export class SimConsumer implements Owner {
 
   /** Simulates a disconnect or timeout, after which the member cannot know what the coordinator received. */
   #loseResponse(): void {
-    if (this.#waitingAt !== null) this.#history.mark("response lost");
-    this.#request++;
-    this.#waitingAt = null;
+    if (this.#requests.isWaiting) this.#history.mark("response lost");
+    this.#requests.abandon();
     this.#isUpToDate = false;
     this.#lastSent = null;
-  }
-
-  /** Marks a request as pending and returns its callback, which may be called only once. */
-  #track<Result>(to: Destination, then: (response: Result) => void): (response: Result) => void {
-    const request = ++this.#request;
-    this.#waitingAt = to;
-    let hasResponse = false;
-    return (response) => {
-      check(!hasResponse, "a request received two responses");
-      hasResponse = true;
-      if (request !== this.#request || to.isDead()) return;
-      this.#waitingAt = null;
-      then(response);
-    };
   }
 
   #identity(

@@ -2,6 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
 import { partitionOfKey } from "../../coordinator/partition-of-key.ts";
 import { LogModel } from "../../coordinator/testing/log-model.ts";
+import { SimLeadership } from "../../coordinator/testing/sim-leadership.ts";
 import type { AddPartitions } from "../../partitions/produce/ports.ts";
 import type { Logger } from "../../ports.ts";
 import type { ManualTurns } from "../../testing/turns.ts";
@@ -25,7 +26,7 @@ export interface Destination {
   readonly isDead: () => boolean;
 }
 
-interface SimNode {
+interface NodeProcess {
   coordinator: GroupCoordinator;
   /** Incremented at each restart. */
   incarnation: number;
@@ -33,9 +34,10 @@ interface SimNode {
 
 const SILENT: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
-/** Three group coordinators that share one replicated log. A deposed leader learns of the failover with a delay. */
+/** Three group coordinators that share one replicated log. */
 export class SimCoordinators {
   readonly log: LogModel;
+  readonly leadership: SimLeadership;
   readonly #random: SeededRandom;
   readonly #turns: ManualTurns;
   readonly #options: {
@@ -43,10 +45,7 @@ export class SimCoordinators {
     readonly topics: (node: number) => TopicNames;
     readonly transactions: AddPartitions;
   };
-  readonly #nodes: SimNode[];
-  /** Lost leaderships that have not been reported to their node yet. */
-  #undelivered: { node: number; partition: number; leaderEpoch: number }[] = [];
-  readonly #led = new Map<string, number>();
+  readonly #nodes: NodeProcess[];
   readonly #replayed = Array.from({ length: PARTITION_COUNT }, () => ({ image: new ShardImage(), batchCount: 0 }));
   /** Called for each committed record when {@link replay} reaches it. */
   onCommitted: (record: StoredRecord) => void = () => undefined;
@@ -63,6 +62,7 @@ export class SimCoordinators {
     this.#options = options;
     this.log = new LogModel(options.turns);
     this.log.autoCommit = false;
+    this.leadership = new SimLeadership(this.log, options.random, (node) => this.node(node));
     this.#nodes = Array.from({ length: NODE_COUNT }, (_, node) => ({
       coordinator: this.#coordinator(node),
       incarnation: 0,
@@ -70,7 +70,7 @@ export class SimCoordinators {
   }
 
   start(): void {
-    for (let partition = 0; partition < PARTITION_COUNT; partition++) this.failover(partition, 0);
+    for (let partition = 0; partition < PARTITION_COUNT; partition++) this.leadership.failover(partition, 0);
   }
 
   node(node: number): GroupCoordinator {
@@ -89,48 +89,16 @@ export class SimCoordinators {
     };
   }
 
-  failover(partition: number, node: number): void {
-    const before = this.log.leaderOf(partition);
-    if (before !== -1) {
-      const leaderEpoch = this.#led.get(`${before} ${partition}`) ?? 0;
-      this.#undelivered.push({ node: before, partition, leaderEpoch });
-      if (this.#random.percent(30)) this.deliverAllChanges();
-    }
-    const keep = this.#random.below(this.log.uncommittedCount(partition) + 1);
-    const leaderEpoch = this.log.elect(partition, node, keep);
-    this.#led.set(`${node} ${partition}`, leaderEpoch);
-    this.#nodes[node]!.coordinator.becameLeader(partition, leaderEpoch);
-  }
-
-  deliverOneChange(): void {
-    const change = this.#undelivered.shift();
-    // The node may have been re-elected since, which already ended the old leadership.
-    if (change === undefined || this.#led.get(`${change.node} ${change.partition}`) !== change.leaderEpoch) return;
-    this.#nodes[change.node]!.coordinator.resigned(change.partition);
-  }
-
-  deliverAllChanges(): void {
-    while (this.#undelivered.length > 0) this.deliverOneChange();
-  }
-
   /** Simulates `kill -9`: pending requests get no response, and other nodes take over. */
   restartNode(node: number): void {
     const { coordinator } = this.#nodes[node]!;
     this.#nodes[node] = { coordinator: this.#coordinator(node), incarnation: this.#nodes[node]!.incarnation + 1 };
     coordinator.close();
-    this.#undelivered = this.#undelivered.filter((undelivered) => undelivered.node !== node);
+    this.leadership.forget(node);
     for (let partition = 0; partition < PARTITION_COUNT; partition++) {
       if (this.log.leaderOf(partition) !== node) continue;
-      this.#led.delete(`${node} ${partition}`);
-      this.failover(partition, (node + 1 + this.#random.below(NODE_COUNT - 1)) % NODE_COUNT);
+      this.leadership.failover(partition, (node + 1 + this.#random.below(NODE_COUNT - 1)) % NODE_COUNT);
     }
-  }
-
-  /** Makes the next append fail. Returns true if it will be written anyway, without enough replicas. */
-  failAppend(): boolean {
-    const after = this.#random.percent(50);
-    this.log.failures.push(after ? errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND : errorCodes.NOT_ENOUGH_REPLICAS);
-    return after;
   }
 
   /** Returns the state that a coordinator would load now. */

@@ -1,17 +1,17 @@
 import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
+import { check } from "../../coordinator/testing/history.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 import type { JoinResult, SyncResult } from "../group-messages.ts";
-import { check } from "./check.ts";
 import { joinRequest } from "./coordinator-bench.ts";
 import { type GroupHistory, TOPIC_PARTITIONS } from "./group-history.ts";
 import type { Destination } from "./sim-coordinators.ts";
+import { COORDINATOR_ERRORS, SimRequests } from "./sim-requests.ts";
 
 type FetchResult = Parameters<Parameters<GroupCoordinator["fetchOffsets"]>[1]>[0];
 
 const { UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS, FENCED_INSTANCE_ID, GROUP_ID_NOT_FOUND } =
   errorCodes;
-const { NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS } = errorCodes;
 
 /** Errors that make a consumer rejoin its group. */
 const REJOIN_ERRORS: ReadonlySet<number> = new Set([
@@ -20,13 +20,6 @@ const REJOIN_ERRORS: ReadonlySet<number> = new Set([
   REBALANCE_IN_PROGRESS,
   FENCED_INSTANCE_ID,
   GROUP_ID_NOT_FOUND,
-]);
-
-const EXPECTED_ERRORS: ReadonlySet<number> = new Set([
-  ...REJOIN_ERRORS,
-  NOT_COORDINATOR,
-  COORDINATOR_NOT_AVAILABLE,
-  COORDINATOR_LOAD_IN_PROGRESS,
 ]);
 
 /** Simulates a classic consumer that joins, syncs, sends heartbeats and commits. It can time out, crash and restart. */
@@ -42,10 +35,7 @@ export class SimMember {
   #before: JoinResult | null = null;
   #partitions: readonly number[] | null = null;
   #metadata = 0;
-  /** Number of the current request. Responses to other requests are ignored. */
-  #request = 0;
-  #busy = false;
-  #waitingAt: Destination | null = null;
+  readonly #requests = new SimRequests();
 
   constructor(options: {
     groupId: string;
@@ -67,7 +57,7 @@ export class SimMember {
 
   /** Simulates a crash: the member loses its state and connections. */
   restart(): void {
-    this.#giveUp();
+    this.#requests.abandon();
     this.#memberId = "";
     this.#joinAgain();
     this.#before = null;
@@ -75,13 +65,13 @@ export class SimMember {
 
   /** Drops the pending request if its node has died. */
   notice(): void {
-    if (this.#busy && this.#waitingAt?.isDead()) this.#giveUp();
+    if (this.#requests.isLost) this.#requests.abandon();
   }
 
   act(to: Destination, { calm }: { calm: boolean }): void {
     if (!calm && this.#before !== null && this.#random.percent(5)) this.#commitLate(to, this.#before);
-    if (this.#busy) {
-      if (!calm && this.#random.percent(5)) this.#giveUp();
+    if (this.#requests.isWaiting) {
+      if (!calm && this.#random.percent(5)) this.#requests.abandon();
     } else if (this.#joined === null) this.#join(to);
     else if (this.#partitions === null) this.#sync(to, this.#joined);
     else this.#work(to, this.#joined, this.#random.below(calm ? 80 : 100));
@@ -108,7 +98,7 @@ export class SimMember {
       knowsSkipAssignment: this.#modern,
       rebalanceTimeoutMs: 20_000,
     });
-    const complete = this.#track(to, (response: JoinResult) => this.#onJoin(response));
+    const complete = this.#requests.track(to, (response: JoinResult) => this.#onJoin(response));
     to.coordinator.join(request, complete);
   }
 
@@ -130,7 +120,7 @@ export class SimMember {
     const protocol = { protocolType: "consumer", protocolName: "range" };
     const { groupId, groupInstanceId } = this;
     const { memberId, generationId } = joined;
-    const complete = this.#track(to, (response: SyncResult) => this.#onSync(response, generationId));
+    const complete = this.#requests.track(to, (response: SyncResult) => this.#onSync(response, generationId));
     to.coordinator.sync({ groupId, groupInstanceId, memberId, generationId, ...protocol, assignments }, complete);
   }
 
@@ -157,7 +147,7 @@ export class SimMember {
   }
 
   #commit(to: Destination, joined: JoinResult): void {
-    const done = this.#track(to, (error: number) => {
+    const done = this.#requests.track(to, (error: number) => {
       if (error !== errorCodes.NONE) this.#onError(error);
     });
     this.#sendCommit(to, joined, done);
@@ -189,7 +179,7 @@ export class SimMember {
     const { groupId } = this;
     const topics = [{ topic: "orders", partitions: TOPIC_PARTITIONS }];
     const requireStable = this.#random.percent(50);
-    const complete = this.#track(to, (response: FetchResult) => {
+    const complete = this.#requests.track(to, (response: FetchResult) => {
       if (response.errorCode !== errorCodes.NONE) return this.#onError(response.errorCode);
       if (!to.isLeader()) return;
       for (const { partition, committed } of response.topics[0]!.partitions) {
@@ -206,12 +196,11 @@ export class SimMember {
   }
 
   #onError(error: number): void {
-    const { FENCED_INSTANCE_ID, UNKNOWN_MEMBER_ID } = errorCodes;
     if (error === FENCED_INSTANCE_ID) this.#history.mark("fenced");
-    if (error === FENCED_INSTANCE_ID || error === UNKNOWN_MEMBER_ID || error === errorCodes.GROUP_ID_NOT_FOUND) {
+    if (error === FENCED_INSTANCE_ID || error === UNKNOWN_MEMBER_ID || error === GROUP_ID_NOT_FOUND) {
       this.#memberId = "";
     }
-    check(EXPECTED_ERRORS.has(error), `a member received unexpected error ${error}`);
+    check(REJOIN_ERRORS.has(error) || COORDINATOR_ERRORS.has(error), `a member received unexpected error ${error}`);
     if (REJOIN_ERRORS.has(error)) this.#joinAgain();
   }
 
@@ -219,26 +208,6 @@ export class SimMember {
     if (this.#partitions !== null) this.#before = this.#joined;
     this.#joined = null;
     this.#partitions = null;
-  }
-
-  #giveUp(): void {
-    this.#request++;
-    this.#busy = false;
-  }
-
-  /** Marks the member as busy and returns the response callback, which may be called only once. */
-  #track<Result>(to: Destination, then: (response: Result) => void): (response: Result) => void {
-    const request = ++this.#request;
-    this.#busy = true;
-    this.#waitingAt = to;
-    let complete = false;
-    return (response) => {
-      check(!complete, "a request received two responses");
-      complete = true;
-      if (request !== this.#request || to.isDead()) return;
-      this.#busy = false;
-      then(response);
-    };
   }
 
   #from({ memberId, generationId }: JoinResult) {

@@ -13,7 +13,7 @@ test.each(SEEDS)("transactions keep their invariants through crashes and failove
   const simulation = new TransactionSimulation(seed);
   simulation.run(STEPS);
   simulation.heal();
-  for (const what of simulation.history.reached.keys()) reached.add(what);
+  for (const what of simulation.history.reached) reached.add(what);
 });
 
 test("the runs above covered the intended scenarios", () => {

@@ -1,5 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
+import { check } from "../../../coordinator/testing/history.ts";
 import type { TopicPartition } from "../../../partitions/produce/ports.ts";
 import type { TransactionEnd } from "../../../partitions/replica/transactions/transaction-end.ts";
 import type { Timers } from "../../../ports.ts";
@@ -36,7 +37,7 @@ export class MarkedPartitions implements MarkerDelivery {
     const known = this.#known(at, producerId);
     if (producerEpoch < known.producerEpoch) return false;
     const others = [...known.open].filter((one) => one !== transaction);
-    this.#history.check(others.length === 0, `${transaction} writes while ${others} is open`);
+    check(others.length === 0, `${transaction} writes while ${others} is open`);
     known.producerEpoch = producerEpoch;
     known.open.add(transaction);
     return true;

@@ -1,5 +1,6 @@
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
+import { check } from "../../../coordinator/testing/history.ts";
 import type { TopicPartition } from "../../../partitions/produce/ports.ts";
 import type { Timers } from "../../../ports.ts";
 import type { TransactionCoordinator } from "../transaction-coordinator.ts";
@@ -155,7 +156,7 @@ export class SimProducer {
   }
 
   #try(coordinator: TransactionCoordinator): void {
-    const { random, timers, history } = this.#world;
+    const { random, timers } = this.#world;
     const { send, done } = this.#request!;
     const attempt = ++this.#attempt;
     this.#waits = true;
@@ -166,7 +167,7 @@ export class SimProducer {
       if (RETRIABLE.has(errorCode)) return;
       this.#request = null;
       if (FENCED.has(errorCode)) return this.#fenced();
-      history.check(errorCode === errorCodes.NONE, `${this.#name} got ${errorInfo(errorCode)?.name}`);
+      check(errorCode === errorCodes.NONE, `${this.#name} got ${errorInfo(errorCode)?.name}`);
       done(response);
     };
     // Before KIP-890, a delayed request could affect the next transaction, in Kafka too.

@@ -1,3 +1,4 @@
+import { check, History } from "../../../coordinator/testing/history.ts";
 import type { ProducerIdentity } from "../transaction-metadata.ts";
 import type { TransactionResult } from "../transitions.ts";
 
@@ -20,27 +21,15 @@ export type Reached =
  * - The outcome acknowledged to a producer is the actual one.
  * - No two producers get the same id and epoch.
  */
-export class TransactionHistory {
-  readonly reached = new Map<Reached, number>();
+export class TransactionHistory extends History<Reached> {
   readonly #results = new Map<string, TransactionResult>();
   readonly #promised = new Map<string, TransactionResult>();
   readonly #owners = new Map<string, string>();
 
-  mark(reached: Reached): void {
-    this.reached.set(reached, (this.reached.get(reached) ?? 0) + 1);
-  }
-
-  check(condition: boolean, problem: string): void {
-    if (!condition) throw new Error(problem);
-  }
-
   /** Records a marker written to a partition. */
   ended(transaction: string, result: TransactionResult): void {
     for (const known of [this.#results.get(transaction), this.#promised.get(transaction)]) {
-      this.check(
-        known === undefined || known === result,
-        `${transaction}: one partition has ${result}, another ${known}`,
-      );
+      check(known === undefined || known === result, `${transaction}: one partition has ${result}, another ${known}`);
     }
     this.#results.set(transaction, result);
   }
@@ -48,7 +37,7 @@ export class TransactionHistory {
   /** Records the outcome acknowledged to the producer. */
   promised(transaction: string, result: TransactionResult): void {
     const known = this.#results.get(transaction);
-    this.check(
+    check(
       known === undefined || known === result,
       `${transaction}: ${result} was acknowledged, but the outcome is ${known}`,
     );
@@ -59,7 +48,7 @@ export class TransactionHistory {
   identified({ producerId, producerEpoch }: ProducerIdentity, producer: string): void {
     const identity = `${producerId}/${producerEpoch}`;
     const owner = this.#owners.get(identity) ?? producer;
-    this.check(owner === producer, `${identity} belongs to ${owner}, and to ${producer}`);
+    check(owner === producer, `${identity} belongs to ${owner}, and to ${producer}`);
     this.#owners.set(identity, producer);
   }
 }

@@ -1,7 +1,9 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { SeededRandom } from "@chronik/testkit";
 import { partitionOfKey } from "../../../coordinator/partition-of-key.ts";
+import { check } from "../../../coordinator/testing/history.ts";
 import { LogModel } from "../../../coordinator/testing/log-model.ts";
+import { SimLeadership } from "../../../coordinator/testing/sim-leadership.ts";
 import type { Logger } from "../../../ports.ts";
 import { ManualTurns } from "../../../testing/turns.ts";
 import { decodeTransaction, encodeTransaction } from "../stored-transaction.ts";
@@ -29,9 +31,7 @@ export class TransactionSimulation {
   readonly #nodes: TransactionCoordinator[];
   readonly #producers: SimProducer[];
   readonly #transactionVersion: number;
-  /** Lost leaderships that have not been reported to their node yet. */
-  #undelivered: { node: number; partition: number; leaderEpoch: number }[] = [];
-  readonly #led = new Map<string, number>();
+  readonly #leadership: SimLeadership;
   #nextProducerId = 100;
 
   constructor(seed: number) {
@@ -39,6 +39,7 @@ export class TransactionSimulation {
     this.#transactionVersion = seed % 3;
     this.#partitions = new MarkedPartitions(this.#random, this.#turns, this.history);
     this.#nodes = Array.from({ length: NODE_COUNT }, (_, node) => this.#coordinator(node));
+    this.#leadership = new SimLeadership(this.#log, this.#random, (node) => this.#nodes[node]!);
     const world = { random: this.#random, timers: this.#turns, history: this.history, partitions: this.#partitions };
     this.#producers = IDS.flatMap((transactionalId) =>
       Array.from({ length: PRODUCERS_PER_ID }, (_, i) => {
@@ -62,8 +63,7 @@ export class TransactionSimulation {
 
   /** Stops faults and producers, then checks that every transaction completes. */
   heal(): void {
-    this.#log.failures.length = 0;
-    while (this.#undelivered.length > 0) this.#deliverOneChange();
+    this.#leadership.heal();
     for (let round = 0; round < 200; round++) {
       for (let partition = 0; partition < PARTITION_COUNT; partition++) this.#log.commit(partition);
       this.#turns.advance(500);
@@ -72,9 +72,9 @@ export class TransactionSimulation {
     for (const transactionalId of IDS) {
       const described = this.#leaderOf(transactionalId).describe(transactionalId);
       const status = typeof described === "number" ? String(described) : described.status;
-      this.history.check(/^(Empty|Complete.*)$/.test(status), `${transactionalId} stays in ${status}`);
+      check(/^(Empty|Complete.*)$/.test(status), `${transactionalId} stays in ${status}`);
     }
-    this.history.check(this.#partitions.open.length === 0, `no marker for ${this.#partitions.open}`);
+    check(this.#partitions.open.length === 0, `no marker for ${this.#partitions.open}`);
   }
 
   #step(dice: number): void {
@@ -85,7 +85,7 @@ export class TransactionSimulation {
     else if (dice < 960) this.#random.pick(this.#producers).restart();
     else if (dice < 970) this.#failover(partition, this.#random.below(NODE_COUNT));
     else if (dice < 985) this.#failAppend();
-    else this.#deliverOneChange();
+    else this.#leadership.deliverOneChange();
   }
 
   #act(): void {
@@ -100,32 +100,14 @@ export class TransactionSimulation {
     return this.#nodes[this.#log.leaderOf(partitionOfKey(transactionalId, PARTITION_COUNT))]!;
   }
 
-  /** Makes the next append fail, or be written without enough replicas. */
   #failAppend(): void {
-    const after = this.#random.percent(50);
-    if (after) this.history.mark("record in doubt");
-    this.#log.failures.push(after ? errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND : errorCodes.NOT_ENOUGH_REPLICAS);
+    if (this.#leadership.failAppend()) this.history.mark("record in doubt");
   }
 
   #failover(partition: number, node: number): void {
-    const before = this.#log.leaderOf(partition);
-    if (before !== -1) {
-      this.#undelivered.push({ node: before, partition, leaderEpoch: this.#led.get(`${before} ${partition}`) ?? 0 });
-      if (this.#random.percent(30)) while (this.#undelivered.length > 0) this.#deliverOneChange();
-    }
-    const keep = this.#random.below(this.#log.uncommittedCount(partition) + 1);
-    const leaderEpoch = this.#log.elect(partition, node, keep);
-    this.#led.set(`${node} ${partition}`, leaderEpoch);
-    this.#nodes[node]!.becameLeader(partition, leaderEpoch);
+    this.#leadership.failover(partition, node);
     const { transactions } = this.#replay(partition);
     if ([...transactions.values()].some(isEnding)) this.history.mark("loaded while a transaction ends");
-  }
-
-  #deliverOneChange(): void {
-    const change = this.#undelivered.shift();
-    // The node may have been re-elected since, which already ended the old leadership.
-    if (change === undefined || this.#led.get(`${change.node} ${change.partition}`) !== change.leaderEpoch) return;
-    this.#nodes[change.node]!.resigned(change.partition);
   }
 
   /** Checks that a coordinator exposes exactly the committed state of its log. */
@@ -138,10 +120,7 @@ export class TransactionSimulation {
       const shortly = ({ status, producerId, producerEpoch }: typeof described) =>
         `${status} ${producerId}/${producerEpoch}`;
       const inLog = stored === undefined ? "nothing" : shortly(stored);
-      this.history.check(
-        shortly(described) === inLog,
-        `${transactionalId}: memory ${shortly(described)}, log ${inLog}`,
-      );
+      check(shortly(described) === inLog, `${transactionalId}: memory ${shortly(described)}, log ${inLog}`);
     }
   }
 
@@ -168,7 +147,7 @@ export class TransactionSimulation {
     const logger: Logger = {
       debug: () => undefined,
       warn: () => undefined,
-      error: (message) => this.history.check(false, message),
+      error: (message) => check(false, message),
       info: (message) => {
         if (message.startsWith("a transaction took longer")) this.history.mark("timed out");
       },

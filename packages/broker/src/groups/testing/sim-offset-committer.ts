@@ -1,9 +1,9 @@
 import { errorCodes, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { SeededRandom } from "@chronik/testkit";
+import { check } from "../../coordinator/testing/history.ts";
 import type { AddPartitions, AddPartitionsRequest } from "../../partitions/produce/ports.ts";
 import type { Timers } from "../../ports.ts";
 import type { FetchOffsetsResult } from "../offset-messages.ts";
-import { check } from "./check.ts";
 import type { GroupHistory } from "./group-history.ts";
 import type { Destination } from "./sim-coordinators.ts";
 
@@ -39,7 +39,7 @@ export class SimTransactions implements AddPartitions {
  * - A committed transaction is visible once its marker is acknowledged.
  * - A fetch that requires stable offsets flags those that an open transaction holds.
  */
-export class SimProducer {
+export class SimOffsetCommitter {
   readonly groupId: string;
   readonly #producerId: number;
   readonly #topic: string;
