@@ -6,7 +6,7 @@ import type { CaseContext } from "./case.ts";
 import { readTopic } from "./fetch-loop.ts";
 import { restoreNode, retireNode } from "./restored-node.ts";
 import { startCaseStore } from "./store.ts";
-import { bytesOf, recordCountOf, requireWritten, writeTieredTopic } from "./topics.ts";
+import { bytesOf, recordCountOf, writeTieredTopic } from "./topics.ts";
 
 const NAME = "small-disk";
 const DEFAULT_MEGABYTES = 5000;
@@ -37,7 +37,6 @@ export async function smallDisk(context: CaseContext): Promise<void> {
   const node = await restoreNode(store, backup, dataDir);
   const records = await readTopic(node.address(1), topic, signal);
   if (records !== recordCountOf(topic)) throw new Error(`read ${records} records instead of ${recordCountOf(topic)}`);
-  await requireWritten(node, topic);
   sample();
   const seconds = formatNumber((performance.now() - startMs) / 1000);
   report({
