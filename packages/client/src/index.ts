@@ -83,8 +83,8 @@ export {
 export { findDefaultGroups } from "./queues/default-group.ts";
 export { cancelJob, cancelRetries, type DueTime, jobIdRelease, rescheduleJob } from "./queues/delayed-job-changes.ts";
 export { headersOf, isDelayedForAllGroups, readStoredJobs } from "./queues/delayed-jobs.ts";
-export { type DiscardSelection, discardDeadLetters } from "./queues/discard.ts";
-export { type DrainOptions, type DrainResult, drainQueue } from "./queues/drain.ts";
+export { discardDeadLetters } from "./queues/discard.ts";
+export { drainQueue } from "./queues/drain.ts";
 export { findJobOrOutcome } from "./queues/find-job-or-outcome.ts";
 export { findQueues } from "./queues/find-queues.ts";
 export { readSoon } from "./queues/inspection.ts";
@@ -102,8 +102,8 @@ export {
   type OutcomeState,
   outcomeRecord,
 } from "./queues/outcome-records.ts";
-export { findOutcome, type ListOutcomesOptions, listOutcomes, type OutcomePage } from "./queues/outcomes.ts";
-export type { MissingPartition, PartialResult } from "./queues/partial-read.ts";
+export { findOutcome, listOutcomes } from "./queues/outcomes.ts";
+export type { PartialResult } from "./queues/partial-read.ts";
 export { PartialRead } from "./queues/partial-read.ts";
 export { isQueuePaused, setQueuePaused } from "./queues/pause.ts";
 export {
@@ -117,14 +117,14 @@ export {
 } from "./queues/queue-counts.ts";
 export { readOffsets, readQueueState } from "./queues/queue-state.ts";
 export { readRecordPages } from "./queues/record-pages.ts";
-export { type RedriveOptions, type RedriveResult, redrive } from "./queues/redrive.ts";
-export { type RemoveJobOptions, removeJob } from "./queues/remove-job.ts";
+export { redrive } from "./queues/redrive.ts";
+export { removeJob } from "./queues/remove-job.ts";
 export { mayBeCompacted, readCompaction, withGzipFallback } from "./queues/rewrite-job.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";
 export { POSITION, rangeFrom, readRanges } from "./queues/unfinished-jobs.ts";
 export { findUnsafeCancellations, findUnsafeRemovals } from "./reassignments/dry-run.ts";
 // Reassignments and leader elections.
-export { type Election, electPartitionLeaders } from "./reassignments/elections.ts";
+export { electPartitionLeaders } from "./reassignments/elections.ts";
 export { addedReplicas, listReassignments, type Reassignment } from "./reassignments/list.ts";
 export { cancelReassignments, type ReassignmentOutcome, startReassignments } from "./reassignments/reassignments.ts";
 export {
@@ -143,7 +143,7 @@ export {
 } from "./records/partition-reader.ts";
 export type { ProducedRecord } from "./records/produced-batch.ts";
 export { Producer } from "./records/producer.ts";
-export { RecordSender, type RecordSenderOptions, type SentRecord } from "./records/record-sender.ts";
+export { RecordSender, type SentRecord } from "./records/record-sender.ts";
 export { isBufferFull, type RecordPosition } from "./records/send-buffer.ts";
 export type { HttpCredentials, SaslClient } from "./sasl/exchange.ts";
 export { oauthBearer } from "./sasl/oauth-bearer.ts";
@@ -153,7 +153,7 @@ export { readShareOffsets, shareOffsetsOn } from "./share/admin-offsets.ts";
 // Share groups.
 export { Backoff, pause } from "./share/backoff.ts";
 export type { Acknowledgement, Delivery } from "./share/record-lock.ts";
-export { ShareConsumer, type ShareConsumerOptions } from "./share/share-consumer.ts";
+export { ShareConsumer } from "./share/share-consumer.ts";
 export { checkShareSupport } from "./share/share-request.ts";
 export { findDeletableOffsets } from "./topics/deletable-offsets.ts";
 // Offsets.
@@ -187,12 +187,11 @@ export {
   selectPartitions,
   type TopicPartition,
   topicExists,
-  unknownTopic,
 } from "./topics/partitions.ts";
 export * from "./topics/protection.ts";
 export { type ReplicaSizes, readReplicaSizes, readReplicasOn } from "./topics/replica-sizes.ts";
 export { addTopics, removeTopics } from "./topics/topic-changes.ts";
-export { type Trim, trimPartitions } from "./topics/trim.ts";
+export { trimPartitions } from "./topics/trim.ts";
 // Transactions.
 export * from "./transactions/open-transactions.ts";
 export * from "./transactions/transactions.ts";

@@ -2,7 +2,7 @@
 
 export { allApis } from "./all-apis.ts";
 export { DELETION_PROTECTION, howToUnprotect } from "./config/deletion-protection.ts";
-export type { ConfigProblem, ParsedConfig } from "./config/parsed-config.ts";
+export type { ParsedConfig } from "./config/parsed-config.ts";
 export * from "./config/queues.ts";
 export * from "./config/redrive-progress.ts";
 export * from "./config/scheduling.ts";
