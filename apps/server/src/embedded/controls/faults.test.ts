@@ -102,7 +102,9 @@ test("records client requests and their errors", async () => {
   await client.ask(joinGroup, { groupId: "billing", sessionTimeoutMs: 10_000 });
   await ask("orders");
   const requests = kafka.requests().slice(known);
+  // Each request has its own connection, which begins with ApiVersions.
   expect(requests).toMatchObject([
+    { api: "ApiVersions" },
     {
       api: "JoinGroup",
       clientId: "test",
@@ -110,9 +112,10 @@ test("records client requests and their errors", async () => {
       error: "GROUP_MAX_SIZE_REACHED",
       body: { groupId: "billing" },
     },
+    { api: "ApiVersions" },
     { api: "Metadata", version: metadata.versionMax, error: "NONE", body: { topics: [{ name: "orders" }] } },
   ]);
-  expect(kafka.requests({ api: "Metadata", topic: "orders" }).at(-1)).toBe(requests[1]);
+  expect(kafka.requests({ api: "Metadata", topic: "orders" }).at(-1)).toBe(requests[3]);
   expect(kafka.requests({ clientId: "another-client" })).toEqual([]);
 });
 
