@@ -1,4 +1,4 @@
-import { LEVELS, type Partition } from "@chronik/broker/internal";
+import type { Partition } from "@chronik/broker/internal";
 import { expect, it } from "vitest";
 import { Departures } from "./departures.ts";
 
@@ -8,7 +8,7 @@ it.each([false, true])("holds all writes if one of three voters stops and anothe
   const host = {
     nodeId: 1,
     ports: { clock: { monotonicMs: () => 0 } },
-    image: () => ({ featureLevel: LEVELS.recovery, nodes }),
+    image: () => ({ nodes }),
     voters: () => [1, 2, 3],
     isConnected: () => true,
     holdWrites(holds: (partition: Partition) => boolean) {

@@ -8,7 +8,7 @@
  * A stopping node keeps notifying all others. It marks itself before it sends a request, so if two nodes stop at the
  * same time, at least one of them learns of the other.
  */
-import { LEVELS, NO_LEADER, type Partition, storedTopics } from "@chronik/broker/internal";
+import { NO_LEADER, type Partition, storedTopics } from "@chronik/broker/internal";
 import { mapTasks, type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { BackupError, hasCode } from "./error.ts";
 import type { PeerRequest, ResponseTo } from "./messages.ts";
@@ -50,7 +50,6 @@ export class Departures {
   /** Begins this node's departure. It lasts until the service stops. */
   begin(): void {
     const { host } = this.#node;
-    if (host.image().featureLevel < LEVELS.recovery) return;
     this.#isStopping = true;
     // Their senders may have restarted since.
     for (const [node, { isLast }] of this.#notices) if (!isLast) this.#notices.delete(node);

@@ -1,4 +1,4 @@
-import { LEVELS, NO_LEADER } from "@chronik/broker/internal";
+import { NO_LEADER } from "@chronik/broker/internal";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { LastPoint } from "./last-point.ts";
 import type { NowRequest } from "./messages.ts";
@@ -30,7 +30,7 @@ function fixture(respond: (request: NowRequest) => object, limitMs = 10_000) {
   const logger = { info: vi.fn(), warn: vi.fn() };
   const timers = { set, defer: (fire: () => void) => set(0, fire) };
   const ports = { timers, logger, clock: { monotonicMs: Date.now }, random: { uuid: () => `id ${++ids}` } };
-  const state = { featureLevel: LEVELS.backup as number, leader: 1, coveredMs: null as number | null };
+  const state = { leader: 1, coveredMs: null as number | null };
   const partition = {
     topic: "orders",
     key: { partition: 0 },
@@ -115,13 +115,6 @@ test("requests a single round while a partition is offline", async () => {
   state.leader = NO_LEADER;
   expect(await run()).toEqual({ seconds: 0, reason: "orders-0 has no leader" });
   expect(handle).toHaveBeenCalledOnce();
-});
-
-test("sends nothing below the feature level of the backup", async () => {
-  const { run, handle, state } = fixture(() => STORED);
-  state.featureLevel--;
-  expect(await run()).toEqual({ seconds: 0, reason: expect.stringContaining("feature level") });
-  expect(handle).not.toHaveBeenCalled();
 });
 
 test("sends nothing if the caller gives up at once", async () => {

@@ -6,7 +6,7 @@
  * point has them all, and otherwise the shutdown fails.
  */
 
-import { LEVELS, NO_LEADER, type Partition } from "@chronik/broker/internal";
+import { NO_LEADER, type Partition } from "@chronik/broker/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
 import { type Departures, isStalled } from "./departures.ts";
 import { BackupError, hasCode, rejected } from "./error.ts";
@@ -86,9 +86,6 @@ export class LastPoint {
 
   *#run(): Task {
     const { host } = this.#node;
-    if (host.image().featureLevel < LEVELS.backup) {
-      throw rejected("backup needs a higher feature level; upgrade all nodes, and run chronik features finalize");
-    }
     // Lets the caller give up before anything is sent.
     yield* sleep(0);
     const departures = this.#departures;

@@ -80,7 +80,7 @@ interface PeerExchanges {
   stopping: [{ node: number; isLast: boolean }, { isStopping: boolean; isCommitting: boolean; unsaved: string | null }];
   /** Asks a follower to read a point. Repeated until `hasRead`. */
   probe: [object, { hasRead: boolean }];
-  /** Makes the controller list the holds again. Requires feature level `recovery`. */
+  /** Makes the controller list the holds again. */
   listHolds: [object, object];
   restoreProgress: [{ topicId: string }, RestoreProgress];
   /**

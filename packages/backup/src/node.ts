@@ -1,5 +1,5 @@
 /** What the parts of one node's backup service share. */
-import { type BackupHost, LEVELS, type MetadataImage } from "@chronik/broker/internal";
+import type { BackupHost, MetadataImage } from "@chronik/broker/internal";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { type Scope, type Task, wait } from "@chronik/wal/internal";
 import { Bucket, type BucketStats, emptyStats } from "./bucket/bucket.ts";
@@ -58,11 +58,6 @@ export class BackupNode {
   /** The bucket for background work, which a brief outage should not make start over. */
   get retryingBucket(): Bucket {
     return this.bucket.withRetries({ limitMs: this.settings.retryLimitMs });
-  }
-
-  /** Whether all nodes can read segments. */
-  get hasSegments(): boolean {
-    return this.host.image().featureLevel >= LEVELS.sealedSegments;
   }
 
   /** The directory that `remote.storage.url` names. */

@@ -82,7 +82,7 @@ export class Backup implements BackupService {
     this.#scope = this.#node.createScope();
     this.#sealer = new Sealer(this.#node);
     this.#uploader = new Uploader(this.#node, this.#sealer);
-    const removal = new VerifiedRemoval(this.#node, this.#sealer, () => this.#uploader.fullRound);
+    const removal = new VerifiedRemoval(this.#node, this.#sealer);
     this.tier = new Tier(this.#node, this.#scope, removal);
     this.#repairs = new Repairs(this.#node, this.#scope, this.#sealer, this.tier);
     this.#restorer = new TopicRestorer(this.#node, this.#sealer);

@@ -52,6 +52,7 @@ export {
   planMoves,
 } from "./controller/balance/plan-moves.ts";
 export { ManagedUsersPlanner } from "./controller/duties/managed-users.ts";
+export { findEarlierReleases, howToMigrate, needsMigration } from "./controller/quorum/earlier-release.ts";
 export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
 export { MEMORY_FILE } from "./controller/raft/node-memory.ts";
 export { command, createFinding, type Finding, topicArgument } from "./finding.ts";

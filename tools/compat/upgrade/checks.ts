@@ -1,13 +1,15 @@
 /** Lists the checks of a release. */
+
 import { openDataDirectory, restoreBackup } from "./data-directory.ts";
 import { runExample } from "./examples.ts";
 import { listExamples } from "./history.ts";
+import { migrateCluster } from "./migration.ts";
 import { addPeerSecret, OPEN_PEERS_COMMIT } from "./peer-secret.ts";
 import type { Trial } from "./release-cluster.ts";
-import { RELEASES, type Release, ROLLING_RELEASES, supports } from "./releases.ts";
+import { PREVIOUS_RELEASE, RELEASES, type Release, supports } from "./releases.ts";
 import { upgradeAndRollBack } from "./rolling.ts";
 
-export const PARTS = ["data", "backup", "rolling", "secret", "examples"] as const;
+export const PARTS = ["data", "backup", "migration", "rolling", "secret", "examples"] as const;
 
 export interface Check {
   readonly part: (typeof PARTS)[number];
@@ -22,13 +24,24 @@ export function checksOf(release: Release): Check[] {
     run: (trial) => openDataDirectory(trial, ending),
   }));
   if (supports(release, "backup")) checks.push({ part: "backup", name: "backup", run: restoreBackup });
-  if (ROLLING_RELEASES.includes(release)) {
+  if (release !== PREVIOUS_RELEASE) {
+    checks.push({
+      part: "migration",
+      name: "migration of three nodes",
+      run: (trial) => migrateCluster(trial, "nothing"),
+    });
+  }
+  if (release === RELEASES.at(-2)) {
+    const name = "migration of three nodes whose last upgrade was never finalized";
+    checks.push({ part: "migration", name, run: (trial) => migrateCluster(trial, "previous") });
+  }
+  if (release === PREVIOUS_RELEASE) {
     checks.push({ part: "rolling", name: "rolling upgrade, rollback, upgrade, finalization", run: upgradeAndRollBack });
   }
   if (release.commit === OPEN_PEERS_COMMIT) {
     checks.push({ part: "secret", name: "secured cluster that gains a cluster secret", run: addPeerSecret });
   }
-  for (const { name, tree } of release === RELEASES.at(-1) ? listExamples(release.commit) : []) {
+  for (const { name, tree } of release === PREVIOUS_RELEASE ? listExamples(release.commit) : []) {
     const run = ({ current, directory }: Trial) => runExample(name, tree, current, directory);
     checks.push({ part: "examples", name: `examples/${name}`, run });
   }

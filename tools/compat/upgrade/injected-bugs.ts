@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runProgram } from "../../docs/examples/steps.ts";
 import type { Build } from "./builds.ts";
-import { LOWER_LEVEL_RELEASE, RELEASES, type Release } from "./releases.ts";
+import { PREVIOUS_RELEASE, RELEASES, type Release } from "./releases.ts";
 
 export interface Incompatibility {
   readonly description: string;
@@ -30,10 +30,9 @@ export const INCOMPATIBILITIES: Readonly<Record<string, Incompatibility>> = {
   "early-finalization": {
     description: "upgrading the last node finalizes the upgrade",
     file: "dist/chronik.js",
-    // Contains no variable, because the bundler renames those.
-    find: '.safeRecovery) return "the cluster was upgraded',
-    replace: '.safeRecovery || true) return "the cluster was upgraded',
-    release: LOWER_LEVEL_RELEASE,
+    find: "elapsedMs < delayMs || ",
+    replace: "",
+    release: PREVIOUS_RELEASE,
     check: "rolling upgrade",
     // The level may rise just after it was checked. The release then does not start.
     failure: /^during the (upgrade: the feature level of node 3|rollback: node 1 exited .*needs feature level \d+)/s,
@@ -43,7 +42,7 @@ export const INCOMPATIBILITIES: Readonly<Record<string, Incompatibility>> = {
     file: "dist/embedded/types.d.ts",
     find: "readonly brokers:",
     replace: "readonly addresses:",
-    release: RELEASES.at(-1)!,
+    release: PREVIOUS_RELEASE,
     check: "examples/vitest",
     failure: /Property 'brokers' does not exist/,
   },

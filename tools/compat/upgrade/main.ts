@@ -7,7 +7,7 @@ import { type Build, buildRelease, packCheckout } from "./builds.ts";
 import { type Check, checksOf, PARTS } from "./checks.ts";
 import { ROOT, requireHistory } from "./history.ts";
 import { INCOMPATIBILITIES, inject } from "./injected-bugs.ts";
-import { RELEASES, type Release } from "./releases.ts";
+import { PREVIOUS_RELEASE, RELEASES, type Release } from "./releases.ts";
 
 const COMMITS = RELEASES.map(({ commit }) => commit);
 const BUGS = Object.entries(INCOMPATIBILITIES);
@@ -50,8 +50,9 @@ await inTempDir({ name: "upgrade", keep: flags.keep }, async (scratch, signal) =
   async function prepare(check: Check, release: Release, current: Build): Promise<() => Promise<void>> {
     signal.throwIfAborted();
     const old = await buildRelease(release, scratch);
+    const previous = await buildRelease(PREVIOUS_RELEASE, scratch);
     const directory = join(scratch, `${release.commit}-${check.name.replace(/\W+/g, "-")}`);
-    return () => check.run({ release, old, current, directory, signal });
+    return () => check.run({ release, old, previous, current, directory, signal });
   }
 
   async function checkReleases(): Promise<void> {

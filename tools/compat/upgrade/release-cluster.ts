@@ -1,5 +1,5 @@
 /** Starts a cluster of a release, with traffic. */
-import { appendFileSync } from "node:fs";
+import { appendFileSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Cluster } from "../../../packages/chaos-cli/src/index.ts";
@@ -7,7 +7,7 @@ import { Cluster as Client } from "../../../packages/client/src/index.ts";
 import { freePorts } from "../../docs/examples/ports.ts";
 import type { Build } from "./builds.ts";
 import { during, expectSame } from "./expect.ts";
-import { type Feature, type Release, supports } from "./releases.ts";
+import { type Feature, PREVIOUS_RELEASE, type Release, supports } from "./releases.ts";
 import { Traffic } from "./traffic.ts";
 import type { Target } from "./workloads/workload.ts";
 
@@ -15,6 +15,8 @@ import type { Target } from "./workloads/workload.ts";
 export interface Trial {
   readonly release: Release;
   readonly old: Build;
+  /** The last release. */
+  readonly previous: Build;
   readonly current: Build;
   /** For this check alone. */
   readonly directory: string;
@@ -106,16 +108,23 @@ export async function withReleaseCluster(
   }
 }
 
+/** @throws Error with what the node has logged since this start, which names the cause of an exit. */
+export async function startNode({ directory }: Trial, cluster: Cluster, nodeId: number): Promise<void> {
+  const logFile = join(directory, `node-${nodeId}.log`);
+  const { size } = statSync(logFile);
+  await cluster.start([nodeId]).catch((cause: Error) => {
+    throw new Error(`${cause.message}\n${readFileSync(logFile).subarray(size)}`, { cause });
+  });
+}
+
 export async function stopCleanly(cluster: Cluster, nodeIds?: readonly number[]): Promise<void> {
   expectSame("the nodes that did not shut down cleanly", await cluster.stop(nodeIds), []);
 }
 
-/** Finalizes the upgrade, and checks that the cluster was at the release's level until then. */
-export async function finalize({ release, current }: Trial, { chronik }: ReleaseCluster): Promise<void> {
+/** Finalizes the upgrade, and checks that the cluster could be rolled back to the previous release until then. */
+export async function finalize({ current }: Trial, { chronik }: ReleaseCluster): Promise<void> {
   const describe = async () => JSON.parse(await chronik(current, "features", "describe", "--json"));
-  if (supports(release, "deferred finalization")) {
-    expectSame("the feature level before finalizing", (await describe()).featureLevel, release.featureLevel);
-  }
+  expectSame("the feature level before finalizing", (await describe()).featureLevel, PREVIOUS_RELEASE.featureLevel);
   await chronik(current, "features", "finalize", "--yes");
   const { featureLevel, nodes } = await describe();
   expectSame("the feature level after finalizing", featureLevel, nodes[0].supportedLevel);

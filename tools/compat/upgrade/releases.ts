@@ -1,6 +1,3 @@
-/** The releases that this checkout must stay compatible with. */
-import { FEATURE_LEVEL } from "../../../packages/broker/src/metadata/feature-level.ts";
-
 /** What a release may lack. All have records, compacted topics, topic configurations and committed offsets. */
 export type Feature =
   | "node configurations"
@@ -12,9 +9,7 @@ export type Feature =
   | "schedules"
   | "backup"
   | "tiering"
-  | "paused queues"
-  /** Without it, upgrading the last node finalizes the upgrade. */
-  | "deferred finalization";
+  | "paused queues";
 
 export interface Release {
   readonly commit: string;
@@ -26,7 +21,7 @@ export interface Release {
 }
 
 const SCHEDULES_AND_LATER = ["schedules", "backup", "tiering", "paused queues"] as const;
-const SCHEMAS_AND_LATER = ["schemas", "share groups", "deferred finalization", ...SCHEDULES_AND_LATER] as const;
+const SCHEMAS_AND_LATER = ["schemas", "share groups", ...SCHEDULES_AND_LATER] as const;
 
 /** Oldest first. */
 export const RELEASES: readonly Release[] = [
@@ -48,11 +43,8 @@ export const RELEASES: readonly Release[] = [
   { commit: "43594ae3b", description: "0.5.0, with deleted topics and job outcomes", featureLevel: 26, lacks: [] },
 ];
 
-/** The newest release whose upgrade has a feature level to finalize. */
-export const LOWER_LEVEL_RELEASE = RELEASES.findLast(({ featureLevel }) => featureLevel < FEATURE_LEVEL)!;
-
-/** The releases from which a cluster is upgraded under traffic. The last two may both be at the current level. */
-export const ROLLING_RELEASES = [...new Set([LOWER_LEVEL_RELEASE, ...RELEASES.slice(-2)])];
+/** The only release that runs beside this checkout. */
+export const PREVIOUS_RELEASE = RELEASES.at(-1)!;
 
 export function supports(release: Release, feature: Feature): boolean {
   return !release.lacks.includes(feature);

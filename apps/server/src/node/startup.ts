@@ -6,6 +6,7 @@ import type { Assembly, Opened } from "./assembly.ts";
 import { waitForLeader } from "./leader-wait.ts";
 import { listenForPeers, unreachablePeers } from "./peer-network.ts";
 import type { NodePorts } from "./ready-message.ts";
+import { rejectRollingUpgrade } from "./rolling-upgrade.ts";
 import { logStartupWarnings, warnOfTooManyPartitions } from "./startup-warnings.ts";
 
 /** Resolves with the node's ports once it serves clients, or with null if it was stopped first. */
@@ -34,6 +35,8 @@ async function joinAndServe(node: Assembly, opened: Opened): Promise<NodePorts |
   const forgotten = new AbortController();
   const signal = AbortSignal.any([stopping, forgotten.signal]);
   const { broker, network } = await node.createBroker(opened, (error) => forgotten.abort(error));
+
+  await rejectRollingUpgrade(opened, node.machine.diskOf(directory), network, stopping);
 
   // Listen before recovery, which may be slow. Peers that lost their disks then see that this node exists and do not
   // bootstrap a new cluster.

@@ -42,7 +42,7 @@ export interface PointHeader {
   readonly deleted?: readonly DeletedTopic[];
   /**
    * Where records have left the points without a final point, as those of a discarded topic do. `rounds` has each round
-   * after `since` whose point is the first without such a topic. Absent below feature level `recovery`.
+   * after `since` whose point is the first without such a topic. Absent in points from before 0.5.
    */
   readonly removals?: { readonly since: number; readonly rounds: readonly number[] } | undefined;
   /** What a cluster that is restored from the point must know. Present if the cluster honors holds (`holds.ts`). */

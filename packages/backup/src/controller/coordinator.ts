@@ -1,4 +1,3 @@
-import { LEVELS } from "@chronik/broker/internal";
 import { fork, type Scope, sleep, type Task, wait } from "@chronik/wal/internal";
 import { listPoints, requireOwn } from "../bucket/catalog.ts";
 import { requireListed } from "../bucket/listing-checks.ts";
@@ -174,28 +173,26 @@ export class Coordinator {
     const full = requests.some(({ flags }) => flags.full === true);
     const takeOver = requests.some(({ flags }) => flags.takeOver === true);
     const pauseMsMax = Math.min(PAUSE_MS.max, PAUSE_MS.first * 2 ** Math.floor(this.#failures / 2));
-    let result: RoundResult = { timeMs: 0, gaps: [UPGRADE], isBehind: false };
+    let result: RoundResult;
     try {
-      if (node.host.image().featureLevel >= LEVELS.backup) {
-        result = yield* this.#rounds.run({ attempt: id, pauseMsMax, full, takeOver, isRequested: requests.length > 0 });
-        for (const request of requests) request.flags = {};
-        if (takeOver) this.#ownership.refreshHolds();
-        if (result.isPostponed) this.#deletionRounds = 0;
-        this.#damage.round = null;
-        if (full) this.#damage.sweep = null;
-        // Tiered records are not uploaded again, so damage may remain.
-        // After the damage that the last sweep found is repaired, the finding should not persist for minutes.
-        const hasFinding =
-          (this.#damage.sweep ?? this.finalDamage) !== null || this.#sweepFailures >= SWEEP_FAILURES_REPORTED_FROM;
-        if (full || (requests.length > 0 && hasFinding && !this.#sweeps.isBusy)) yield* fork(this.#sweep());
-        if (result.gaps.length === 0) yield* this.#checkListing(requests.length > 0);
-      }
+      result = yield* this.#rounds.run({ attempt: id, pauseMsMax, full, takeOver, isRequested: requests.length > 0 });
+      for (const request of requests) request.flags = {};
+      if (takeOver) this.#ownership.refreshHolds();
+      if (result.isPostponed) this.#deletionRounds = 0;
+      this.#damage.round = null;
+      if (full) this.#damage.sweep = null;
+      // Tiered records are not uploaded again, so damage may remain.
+      // After the damage that the last sweep found is repaired, the finding should not persist for minutes.
+      const hasFinding =
+        (this.#damage.sweep ?? this.finalDamage) !== null || this.#sweepFailures >= SWEEP_FAILURES_REPORTED_FROM;
+      if (full || (requests.length > 0 && hasFinding && !this.#sweeps.isBusy)) yield* fork(this.#sweep());
+      if (result.gaps.length === 0) yield* this.#checkListing(requests.length > 0);
     } catch (error) {
       result = { timeMs: 0, gaps: [node.describe(error as Error)], isBehind: false };
       if (isDamage(error)) this.#damage.round = error.message;
     }
     const problem = result.gaps.length === 0 ? null : result.gaps.join("; ");
-    const nodes = problem === UPGRADE ? [node.host.nodeId] : liveNodes(node.host.image());
+    const nodes = liveNodes(node.host.image());
     // A node that misses the outcome reports a higher age, and releases its logs after a timeout.
     for (const each of nodes) yield* fork(attempt(node.ask(each, { kind: "outcome", attempt: id, problem })));
     this.#log(problem, result.isBehind);
@@ -291,5 +288,3 @@ export class Coordinator {
     yield* this.#finalAudit.run(bucket, yield* listPoints(bucket));
   }
 }
-
-const UPGRADE = "backup needs a higher feature level; upgrade all nodes, and run chronik features finalize";

@@ -1,6 +1,5 @@
 import {
   encodeBackupImage,
-  LEVELS,
   type MetadataImage,
   type PartitionImage,
   storedTopic,
@@ -167,8 +166,7 @@ export class Rounds {
     const floor = Math.min(round, ...Array.from(cut.reports.values(), (report) => report.floor));
     const metadata = isSame ? base.header.metadata : yield* this.#writeMetadata(round, cut.image);
     const lines = linesOf();
-    const { hasSegments } = node;
-    const format = hasSegments ? FORMATS.segments : FORMATS.packs;
+    const format = FORMATS.segments;
     // Earlier versions did not record their restarts.
     const forSweeps = this.#sweepFields(
       base,
@@ -198,7 +196,7 @@ export class Rounds {
       kind: "recordBackup",
       previous,
       head: committed,
-      ...(full && hasSegments && { isFull: true }),
+      ...(full && { isFull: true }),
     });
     yield* publishPoint(node.bucket, name);
     this.#published = committed;
@@ -235,7 +233,6 @@ export class Rounds {
 
   /** @param previous Null unless it is known to be the last point in the store. */
   #removals(previous: Point | null, image: MetadataImage, round: number): PointHeader["removals"] {
-    if (image.featureLevel < LEVELS.recovery) return undefined;
     if (previous?.header.removals === undefined) return { since: round, rounds: [] };
     const { removals, deleted } = previous.header;
     const finalIds = new Set(deleted?.map(({ topicId }) => topicId));

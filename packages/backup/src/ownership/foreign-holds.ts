@@ -10,7 +10,6 @@ import { requireOwnStore } from "../sealed/own-store.ts";
 import { Semaphore } from "../semaphore.ts";
 import { holdCheckIntervalMs } from "../settings.ts";
 import { attempt } from "../task-errors.ts";
-import { hasNotes } from "./notes.ts";
 
 /** Lists the holds for the status while this node is the controller. A sweep lists them itself. */
 export class HoldWatch {
@@ -88,6 +87,6 @@ export function* releaseForeignHolds(
   if (dryRun || holds.length === 0) return { holds: holds.map(describeHold) };
   yield* deleteHolds(node.bucket, holds);
   // This only updates the status sooner.
-  if (hasNotes(node.host.image())) yield* attempt(node.ask(node.host.controllerId(), { kind: "listHolds" }));
+  yield* attempt(node.ask(node.host.controllerId(), { kind: "listHolds" }));
   return { holds: holds.map(describeHold), change: `released the holds of ${holder}` };
 }

@@ -5,7 +5,6 @@ import { backupAt } from "../bucket/catalog.ts";
 import type { Holder } from "../bucket/holds.ts";
 import type { ObjectStore } from "../ports.ts";
 import { COMMAND_RETRY_MS } from "../settings.ts";
-import { hasNotes } from "./notes.ts";
 import { describeRisk, protect } from "./protection.ts";
 import { unrecordedSources } from "./sources.ts";
 
@@ -18,20 +17,14 @@ import { unrecordedSources } from "./sources.ts";
 export function* holdForFork(store: ObjectStore, image: MetadataImage, holder: Holder, nowMs: number): Task<string[]> {
   const lines: string[] = [];
   const bucket = new Bucket(store, "").withRetries({ limitMs: COMMAND_RETRY_MS });
-  // Below feature level `recovery`, the nodes could not release a hold.
-  const host = hasNotes(image) ? holder.host : null;
   const ids = holder.id === undefined ? [] : [holder.id];
-  const later =
-    host === null
-      ? "The nodes place a hold once the copy's upgrade is finalized"
-      : "The nodes try again when they start";
   for (const [location, note] of unrecordedSources(image, holder.clusterId)) {
-    const { risk } = yield* protect(backupAt(bucket, location), note, host, nowMs, ids);
+    const { risk } = yield* protect(backupAt(bucket, location), note, holder.host, nowMs, ids);
     lines.push(
       risk === null
         ? `The copy holds its tiered records in ${location}. If you discard it, run chronik backup release ` +
             `${holder.clusterId} against the cluster that writes that backup.`
-        : `Warning: ${describeRisk(location, risk)}. ${later}.`,
+        : `Warning: ${describeRisk(location, risk)}. The nodes try again when they start.`,
     );
   }
   return lines;

@@ -9,7 +9,7 @@ import { forkNoteOf } from "../bucket/fork-note.ts";
 import { BackupError } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
-import { changeNote, hasNotes } from "./notes.ts";
+import { changeNote } from "./notes.ts";
 
 const RETRY_MS = 200;
 
@@ -35,7 +35,7 @@ function* recordFork(node: BackupNode, forkId: string): Task {
   yield* node.syncMetadata();
   const known = forkNoteOf(host.image(), clusterId);
   // A fork that has begun its backup under an earlier version keeps that directory.
-  if (!hasNotes(host.image()) || (known === undefined && lastPointOf(clusterId, host.image()) !== null)) return;
+  if (known === undefined && lastPointOf(clusterId, host.image()) !== null) return;
   const instanceId = known?.instanceId ?? host.ports.random.uuid().slice(0, INSTANCE_ID_LENGTH);
   const forkIds = [...new Set(known?.forkIds).add(forkId)];
   yield* changeNote(node, "fork", "", () => ({ clusterId, instanceId, forkIds }));

@@ -11,7 +11,7 @@ import { sleep, type Task } from "@chronik/wal/internal";
 import { BackupError } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
-import { changeNote, hasNotes, notesOf, type PlaceNote } from "./notes.ts";
+import { changeNote, notesOf, type PlaceNote } from "./notes.ts";
 
 const RETRY_MS = 1000;
 /** A move is a note at first, so that it does not stop a rolling restart that waits for a healthy cluster. */
@@ -47,7 +47,6 @@ export class Moves {
 
   /** Whether no node may be a copy. */
   get mayDelete(): boolean {
-    if (!hasNotes(this.#node.host.image())) return true;
     return (this.#isRecorded || this.#place === undefined) && this.#unconfirmed.length === 0;
   }
 
@@ -75,7 +74,6 @@ export class Moves {
     };
     for (let delayMs = 0; !this.#isRecorded; delayMs = RETRY_MS) {
       yield* sleep(delayMs);
-      if (!hasNotes(node.host.image())) continue;
       // The proposal fails only while there is no controller, which has its own finding.
       this.#isRecorded = !((yield* attempt(changeNote(node, "node", `${nodeId}`, update))) instanceof BackupError);
     }

@@ -2,7 +2,7 @@
  * The contents of `MetadataImage.backupNotes`. They are in the metadata so that every controller knows them, also one
  * that has joined later. A fork inherits them, so those that concern one cluster name it.
  */
-import { LEVELS, type MetadataImage } from "@chronik/broker/internal";
+import type { MetadataImage } from "@chronik/broker/internal";
 import type { Task } from "@chronik/wal/internal";
 import type { ForkNote } from "../bucket/fork-note.ts";
 import type { PointHeader } from "../bucket/point.ts";
@@ -49,10 +49,6 @@ interface Notes {
 
 const ANCESTORS_MAX = 16;
 
-export function hasNotes({ featureLevel }: MetadataImage): boolean {
-  return featureLevel >= LEVELS.recovery;
-}
-
 export function notesOf<Kind extends keyof Notes>(
   { backupNotes }: MetadataImage,
   kind: Kind,
@@ -89,7 +85,6 @@ export function withAncestor(location: string, ancestors: readonly string[] = []
 
 /** Returns what a restore point tells the clusters that are restored from it. */
 export function lineageOf(image: MetadataImage, retentionMs: number): PointHeader["lineage"] {
-  if (!hasNotes(image)) return undefined;
   const rounds = [...notesOf(image, "source")].flatMap(([location, { round }]) =>
     round === undefined ? [] : [[location, round] as const],
   );

@@ -7,7 +7,7 @@ import { BackupError } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { holdCheckIntervalMs } from "../settings.ts";
 import { attempt } from "../task-errors.ts";
-import { changeNote, hasNotes, notesOf, type SourceNote, withAncestor } from "./notes.ts";
+import { changeNote, notesOf, type SourceNote, withAncestor } from "./notes.ts";
 import { describeRisk, protect, type Risk } from "./protection.ts";
 import { borrowedSources, originalOf, unrecordedSources } from "./sources.ts";
 
@@ -48,7 +48,7 @@ export class SourceKeeper {
     const unrecorded = unrecordedSources(this.#firstImage, host.clusterId);
     const original = this.#options.hasStore ? originalOf(this.#firstImage, host.clusterId) : null;
     while (unrecorded.size > 0 || original !== null) {
-      if (hasNotes(host.image()) && (yield* this.#succeeds(this.#record(unrecorded, original?.directory)))) break;
+      if (yield* this.#succeeds(this.#record(unrecorded, original?.directory))) break;
       yield* sleep(intervalMs);
     }
     // A running cluster gets no new sources.

@@ -80,9 +80,6 @@ export class Repairs {
   /** Starts a repair, or returns the state of the one that an earlier request has started. */
   handle(request: Request): Report | Failure {
     const { id, topicId, dryRun, gaps } = request;
-    if (!this.#node.hasSegments) {
-      return { error: "a repair needs a higher feature level; upgrade all nodes, and run chronik features finalize" };
-    }
     const key = JSON.stringify([topicId, request.partition, dryRun, gaps, request.lostBackups]);
     const partition = this.#node.host
       .partitions()

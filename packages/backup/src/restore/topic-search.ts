@@ -1,5 +1,5 @@
 /** Reads what the plan of a topic's restore needs from the store. */
-import { LEVELS, scheduleTarget, topicNamed } from "@chronik/broker/internal";
+import { scheduleTarget, topicNamed } from "@chronik/broker/internal";
 import type { Task } from "@chronik/wal/internal";
 import { hasCode, rejected } from "../error.ts";
 import type { PlannedGroup, RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
@@ -34,7 +34,7 @@ export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Ta
   const used = yield* usedByName(node, request.name, found);
   const { image, topic } = found;
   // The groups of a topic that still exists belong to that topic, and not to its copy.
-  const withGroups = hasRecovery(node) && request.recordsOnly !== true && isDeleted(host.image(), topic);
+  const withGroups = request.recordsOnly !== true && isDeleted(host.image(), topic);
   if (!withGroups || !request.dryRun) return { ...found, withGroups, used };
 
   const { companions, warnings: ofCompanions } = yield* findCompanions(node, request, found);
@@ -60,17 +60,12 @@ export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Ta
   return { ...found, withGroups, used, details };
 }
 
-/** Whether all nodes can restore groups and schedule topics. */
-export function hasRecovery({ host }: BackupNode): boolean {
-  return host.image().featureLevel >= LEVELS.recovery;
-}
-
 /** For a queue that a client has re-created, this finds the deleted one. */
 function* explainNameInUse(node: BackupNode, request: RestoreTopicRequest): Task<string> {
   const current = node.host.image();
   const existing = topicNamed(current, request.name)!;
   const general = nameInUse(current, request);
-  if (request.name !== request.topic || !hasRecovery(node) || !holdsJobs(current, existing)) return general;
+  if (request.name !== request.topic || !holdsJobs(current, existing)) return general;
   let found = yield* attempt(findTopic(node, { ...request, dryRun: true }));
   if (!(found instanceof Error) && found.topic.topicId === existing.topicId && found.namesake !== undefined) {
     found = yield* attempt(findTopic(node, { ...request, atMs: found.namesake.timeMs, dryRun: true }));

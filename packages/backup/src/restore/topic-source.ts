@@ -10,7 +10,6 @@ import {
   type RestoreGap,
   SCHEMAS_TOPIC,
   scheduleSource,
-  scheduleTarget,
   storedTopics,
   type TopicImage,
   topicNamed,
@@ -33,7 +32,7 @@ import { nameInUse } from "./topic-advice.ts";
 import { companionNames } from "./topic-companions.ts";
 import { restoredTopicId } from "./topic-lineage.ts";
 import { scheduleLink } from "./topic-schedules.ts";
-import { hasRecovery, searchTopic, type TopicSearch } from "./topic-search.ts";
+import { searchTopic, type TopicSearch } from "./topic-search.ts";
 
 /** The value of `TopicImage.restore`. */
 export interface TopicSource {
@@ -108,9 +107,6 @@ export function* beginTopicRestore(
   if (isProtectedByDefault(topic)) {
     throw rejected(`topic ${topic.name} holds the state of a coordinator; restore the whole cluster`);
   }
-  if (scheduleTarget(topic.configs) !== undefined && !hasRecovery(node)) {
-    throw rejected(`topic ${topic.name} is a schedule topic; upgrade all nodes, and run chronik features finalize`);
-  }
   // The metadata keeps marks of its own among the configurations.
   const own = [...topic.configs].filter(([key]) => isTopicConfigName(key) && key !== SCHEDULE_SOURCE);
   const stored = [...own, ...scheduleLink(host.image(), topic, request)];
@@ -128,7 +124,7 @@ export function* beginTopicRestore(
   for (const [key, value] of inherited) {
     warnings.push(`the current default would delete more records, so the topic gets ${key}=${value}`);
   }
-  const borrows = node.hasSegments && isTiered(configs);
+  const borrows = isTiered(configs);
   if (isTiered(topic.configs) && !borrows) warnings.push("each replica needs disk space for the tiered records too");
   if (namesake !== undefined) {
     const advice = `for the previous topic of this name, specify --at ${timeText(namesake.timeMs)}`;
@@ -162,7 +158,7 @@ export function* beginTopicRestore(
     plan,
     ...(borrows && { borrows }),
     ...(withGroups && { withGroups, companions: [...companionNames(found, name).values()] }),
-    ...(hasRecovery(node) && scheduleSource(configs) !== undefined && { keepsDeliveries: true }),
+    ...(scheduleSource(configs) !== undefined && { keepsDeliveries: true }),
   };
   const command = {
     kind: "createTopic" as const,

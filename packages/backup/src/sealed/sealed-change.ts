@@ -1,4 +1,4 @@
-import { LEVELS, type Partition } from "@chronik/broker/internal";
+import type { Partition } from "@chronik/broker/internal";
 import { assert, type Task } from "@chronik/wal/internal";
 import type { Abort, Span } from "../bucket/chain.ts";
 import { chainKey } from "../bucket/point.ts";
@@ -88,7 +88,7 @@ export class SealedChange {
     if (partition.config.compaction !== null && spans.length > 0) throw unavailable("it has become compacted");
     const after = { ...before, version: before.version + 1, ...fields, endOffset, spans };
     const pin = spans.some((span) => isBorrowed(span, partition)) ? after.pin : undefined;
-    const gapOffset = node.host.image().featureLevel >= LEVELS.recovery ? this.gapOffset : undefined;
+    const { gapOffset } = this;
     yield* node.propose({
       kind: "sealRecords",
       ...partition.key,

@@ -1,4 +1,4 @@
-import { LEVELS, type SealedRecords } from "@chronik/broker/internal";
+import type { SealedRecords } from "@chronik/broker/internal";
 import { sleep } from "@chronik/wal/internal";
 import { expect, test, vi } from "vitest";
 import { SEGMENTS } from "../bucket/bucket.ts";
@@ -37,7 +37,7 @@ test("indexes the tiered records that a deleted topic needs for its final point,
   const node = {
     ...{ bucket, retryingBucket: bucket, head, hasSegments: true, directory: "" },
     settings: { ...DEFAULT_TUNING, ageMsMax: 3000 },
-    host: { nodeId: 1, ports, partitions: () => [partition], image: () => ({ featureLevel: LEVELS.recovery }) },
+    host: { nodeId: 1, ports, partitions: () => [partition] },
     point: (object: string) => Point.read(bucket, object),
     describe: ({ message }: Error) => message,
     *propose({ sealed }: { sealed: SealedRecords }) {

@@ -154,7 +154,7 @@ export class Sealer {
         (failures.get(partition)?.retryAtMs ?? 0) <= clock.monotonicMs() &&
         next(partition) !== null;
       const due: Partition[] = [];
-      for (const [at, partition] of (node.hasSegments && node.head ? [...node.host.partitions()] : []).entries()) {
+      for (const [at, partition] of (node.head ? [...node.host.partitions()] : []).entries()) {
         if (isDue(partition)) due.push(partition);
         if (at % PARTITIONS_PER_TURN === PARTITIONS_PER_TURN - 1) yield* nextTurn();
       }
@@ -210,7 +210,7 @@ export class Sealer {
   #canSeal(partition: Partition): boolean {
     const { config, leadingEpoch, lacksMarkers } = partition;
     const isSuitable = config.compaction === null && config.isRestoring !== true;
-    if (!isSuitable || !this.#node.hasSegments || leadingEpoch === undefined || lacksMarkers) return false;
+    if (!isSuitable || leadingEpoch === undefined || lacksMarkers) return false;
     return unsealedTier(this.#node, partition) === null;
   }
 

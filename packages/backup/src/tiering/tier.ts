@@ -15,7 +15,6 @@ import { hasCode } from "../error.ts";
 import type { BackupNode } from "../node.ts";
 import { borrowedFindings } from "../sealed/borrowed.ts";
 import { sealedIndexOf } from "../sealed/sealed-index.ts";
-import { agrees, survivingEnd } from "../upload/cut-log.ts";
 import { BlockCache, RETRY_MS } from "./block-cache.ts";
 import { ConsumerReads, type Source } from "./consumer-reads.ts";
 import { joinedBatches } from "./joined-batches.ts";
@@ -98,15 +97,8 @@ export class Tier implements RemoteTier<Partition> {
 
   uploadedEndOffset(partition: Partition, done: (offset: number | Error) => void): void {
     const { startOffset, replica } = partition;
-    if (this.#node.hasSegments) {
-      const tieredOffset = startOffset < replica.logStartOffset ? replica.logStartOffset : 0;
-      return done(Math.max(sealedIndexOf(this.#node, partition).endOffset, tieredOffset));
-    }
-    this.#run(partition, this.#unsealed.chainOf(partition), (chain) => {
-      if (chain instanceof Error) return done(chain);
-      const endOffset = survivingEnd(partition, chain);
-      done(agrees(partition, chain) ? endOffset : Math.min(endOffset, replica.logStartOffset));
-    });
+    const tieredOffset = startOffset < replica.logStartOffset ? replica.logStartOffset : 0;
+    done(Math.max(sealedIndexOf(this.#node, partition).endOffset, tieredOffset));
   }
 
   applyRetention(partition: Partition, expiry: (ageMs: number) => IsExpired, limit?: RetentionLimit): void {

@@ -29,7 +29,7 @@ export interface LocalRemoval {
    * Returns null if the records before the offset cannot be removed yet. Otherwise returns a function that tells
    * whether that is still safe.
    */
-  prepare(partition: Partition, endOffset: number, chainOf: () => Task<Chain>): Task<(() => boolean) | null>;
+  prepare(partition: Partition, endOffset: number): Task<(() => boolean) | null>;
 }
 
 export interface TieredRetentionInit {
@@ -89,7 +89,7 @@ export class TieredRetention {
     const isCurrent = () =>
       partition.leadingEpoch === leadingEpoch && logStart.isTiered && limitsOf(partition) === limits;
     const { node, chainOf } = this.#init;
-    const isSealed = node.hasSegments && unsealedTier(node, partition) === null;
+    const isSealed = unsealedTier(node, partition) === null;
     const chain = isSealed ? chainOfSpans(sealedIndexOf(node, partition).spans) : yield* attempt(chainOf(partition));
     if (!isCurrent()) return;
     const usable = chain instanceof BackupError || !agrees(partition, chain) ? null : chain;
@@ -133,7 +133,7 @@ export class TieredRetention {
 
   /** Removes the oldest segments that the local retention allows. Returns whether there were any. */
   *#removeSegment(partition: Partition, expiry: Expiry, isCurrent: () => boolean): Task<boolean> {
-    const { removal, chainOf } = this.#init;
+    const { removal } = this.#init;
     const { replica, config, highWatermark, logStart } = partition;
     if (!config.localRetention || removal === null) return false;
     const segments = replica.log.segments();
@@ -148,13 +148,13 @@ export class TieredRetention {
       sizeBytes += segment.sizeBytes;
     }
     if (endOffset === fromOffset) return false;
-    const isSafe = yield* removal.prepare(partition, endOffset, () => chainOf(partition));
+    const isSafe = yield* removal.prepare(partition, endOffset);
     if (isSafe === null || !isCurrent() || !isSafe() || (logStart.pin?.fromOffset ?? endOffset) < endOffset)
       return false;
     // Tiering may have been turned off and on again. The records would then be taken for deleted.
     if (partition.image.tieredStartOffset === undefined) return false;
     const isSealed = endOffset <= (partition.image.sealed?.endOffset ?? 0);
-    assert(isSealed || !this.#init.node.hasSegments, "only sealed records leave the log");
+    assert(isSealed, "only sealed records leave the log");
     logStart.follow(endOffset);
     this.#log("records moved to remote storage", partition, fromOffset, endOffset);
     return replica.logStartOffset >= endOffset;

@@ -1,6 +1,6 @@
 /**
- * Finds tiered records in the latest restore point. That is needed below the feature level `sealedSegments`, and until
- * the leader has added the records that an earlier version has tiered to the partition's index.
+ * Finds tiered records in the latest restore point. That is needed until the leader has added the records that an
+ * earlier version has tiered to the partition's index.
  */
 import type { Partition } from "@chronik/broker/internal";
 import { type Scope, sleep, type Task } from "@chronik/wal/internal";

@@ -54,8 +54,6 @@ export class Uploader {
   problem: string | null = null;
   /** When the controller last sent a request. */
   contactMs = Number.NEGATIVE_INFINITY;
-  /** The last round that was to upload everything again, which it can do only with what the logs still have. */
-  fullRound = 0;
   readonly #node: BackupNode;
   readonly #bases: Bases;
   readonly #sealer: Sealer;
@@ -103,7 +101,6 @@ export class Uploader {
       silence: new TaskSlot(limits),
     };
     this.#attempt = attempt;
-    if (request.full) this.fullRound = request.round;
     attempt.scope.runCatching(this.#load(request), (point) => {
       if (point instanceof Error) attempt.error = this.#node.describe(point);
       else attempt.point = point;

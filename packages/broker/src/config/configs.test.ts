@@ -1,12 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { levelOfConfigs, levelOfGroupConfig } from "../metadata/config-level.ts";
+import { levelOfConfig } from "../metadata/config-level.ts";
 import { FEATURE_LEVEL, LEVELS } from "../metadata/feature-level.ts";
 import { validateTopicConfigs } from "../metadata/validate-topic-configs.ts";
 import { AGREED_CONFIGS } from "./agreed-configs.ts";
 import type { ConfigDefinition } from "./config-definition.ts";
 import { describeTopicConfigs } from "./describe-configs.ts";
 import { foreignNodeConfig } from "./foreign-node-configs.ts";
-import { GROUP_CONFIGS } from "./group-configs.ts";
 import { isNodeConfigName, NODE_CONFIG_SYNONYMS, NODE_CONFIGS } from "./node-configs.ts";
 import { KAFKA_NODE_CONFIGS, KAFKA_TOPIC_CONFIGS } from "./testing/kafka-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
@@ -53,11 +52,9 @@ it("a topic configuration with a node-wide default has a member, through which t
 });
 
 // Nodes that support these levels have been released, and reject any further name. A new setting needs a new level.
-it("the feature levels of release 0.4 gain no topic or group configuration", () => {
-  const topic = Object.entries(TOPIC_CONFIGS).map(([name, { default: value }]) => levelOfConfigs([{ name, value }]));
-  const group = Object.entries(GROUP_CONFIGS).map(([name, { default: value }]) => levelOfGroupConfig(name, value));
-  expect(topic.filter((level) => level <= LEVELS.queues)).toHaveLength(49);
-  expect(group.filter((level) => level <= LEVELS.queues)).toHaveLength(33);
+it("the level of the previous release gains no topic configuration", () => {
+  const levels = Object.entries(TOPIC_CONFIGS).map(([name, { default: value }]) => levelOfConfig(name, value));
+  expect(levels.filter((level) => level <= LEVELS.oldest)).toHaveLength(49);
 });
 
 it("no node configuration is also listed as foreign", () => {

@@ -20,7 +20,6 @@ import { foreignNodeConfig } from "./foreign-node-configs.ts";
 import { FEATURE_LEVEL_HOLD, HOLD_CONFIG } from "./hold-config.ts";
 import { isDynamicListenerConfig, prefixedConfig } from "./listener-configs.ts";
 import { isNodeConfigName, NODE_CONFIGS, type NodeConfigName } from "./node-configs.ts";
-import { definitionsOf, type Settings } from "./setting.ts";
 import { SUPERSEDED, SUPERSEDED_CONFIG } from "./superseded-config.ts";
 import { THROTTLED_RATE_CONFIGS } from "./throttle-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS } from "./topic-configs.ts";
@@ -34,37 +33,28 @@ export interface DynamicNodeConfig {
 /**
  * The node configurations whose dynamic updates take effect, apart from topic defaults and listener credentials. Those
  * that are not in {@link NODE_CONFIGS} cannot be set at startup.
- *
- * Each node validates these values when it uses them, so no request is rejected for its level. Setting a value only
- * finalizes a pending upgrade to that level, which `first` never does.
  */
-export const DYNAMIC_NODE_SETTINGS = {
-  "auto.replica.rebalance.enable": {
-    definition: NODE_CONFIGS["auto.replica.rebalance.enable"],
-    level: (value) => (value.toLowerCase() === "true" ? "balancing" : "first"),
-  },
-  "auto.replica.rebalance.max.moves": { definition: NODE_CONFIGS["auto.replica.rebalance.max.moves"], level: "first" },
-  "auto.replica.rebalance.rate": { definition: NODE_CONFIGS["auto.replica.rebalance.rate"], level: "first" },
-  "health.accepted.risks": { definition: NODE_CONFIGS["health.accepted.risks"], level: "first" },
-  "log.cleaner.backoff.ms": { definition: NODE_CONFIGS["log.cleaner.backoff.ms"], level: "first" },
-  "log.cleaner.dedupe.buffer.size": { definition: NODE_CONFIGS["log.cleaner.dedupe.buffer.size"], level: "first" },
-  "log.scrubber.io.max.bytes.per.second": {
-    definition: NODE_CONFIGS["log.scrubber.io.max.bytes.per.second"],
-    level: "first",
-  },
-  "producer.id.expiration.ms": { definition: NODE_CONFIGS["producer.id.expiration.ms"], level: "first" },
+const DYNAMIC_NODE_CONFIGS = {
+  "auto.replica.rebalance.enable": NODE_CONFIGS["auto.replica.rebalance.enable"],
+  "auto.replica.rebalance.max.moves": NODE_CONFIGS["auto.replica.rebalance.max.moves"],
+  "auto.replica.rebalance.rate": NODE_CONFIGS["auto.replica.rebalance.rate"],
+  "health.accepted.risks": NODE_CONFIGS["health.accepted.risks"],
+  "log.cleaner.backoff.ms": NODE_CONFIGS["log.cleaner.backoff.ms"],
+  "log.cleaner.dedupe.buffer.size": NODE_CONFIGS["log.cleaner.dedupe.buffer.size"],
+  "log.scrubber.io.max.bytes.per.second": NODE_CONFIGS["log.scrubber.io.max.bytes.per.second"],
+  "producer.id.expiration.ms": NODE_CONFIGS["producer.id.expiration.ms"],
   ...THROTTLED_RATE_CONFIGS,
-  [CORDONED_LOG_DIRS]: { definition: CORDON_CONFIG, level: (value) => (value === "*" ? "balancing" : "first") },
-  [FEATURE_LEVEL_HOLD]: { definition: HOLD_CONFIG, level: "first" },
-  [AWAIT_REPLICAS]: { definition: AWAIT_REPLICAS_CONFIG, level: "first" },
-  [EXPECTED_SIZE]: { definition: EXPECTED_SIZE_CONFIG, level: "first" },
-  [SUPERSEDED]: { definition: SUPERSEDED_CONFIG, level: "first" },
-} as const satisfies Settings;
+  [CORDONED_LOG_DIRS]: CORDON_CONFIG,
+  [FEATURE_LEVEL_HOLD]: HOLD_CONFIG,
+  [AWAIT_REPLICAS]: AWAIT_REPLICAS_CONFIG,
+  [EXPECTED_SIZE]: EXPECTED_SIZE_CONFIG,
+  [SUPERSEDED]: SUPERSEDED_CONFIG,
+} as const;
 
 /** The dynamic configurations that the node reads, including the topic defaults. */
 const ACTED_ON: ReadonlyMap<string, ConfigDefinition<unknown>> = new Map<string, ConfigDefinition<unknown>>([
   ...Object.values(NODE_SYNONYMS).map((name) => [name, NODE_CONFIGS[name]] as const),
-  ...Object.entries(definitionsOf(DYNAMIC_NODE_SETTINGS)),
+  ...Object.entries(DYNAMIC_NODE_CONFIGS),
 ]);
 
 const TIERS = "Accepted for compatibility but has no effect: tiered storage needs no such tuning.";

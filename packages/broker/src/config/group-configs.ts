@@ -9,7 +9,6 @@ import {
   stringConfig,
 } from "./config-definition.ts";
 import { QUEUE_GROUP_CONFIGS } from "./queue-configs.ts";
-import { definitionsOf, type Settings } from "./setting.ts";
 import { SHARE_CONFIGS } from "./share-configs.ts";
 
 const NO_STREAMS = "streams groups are not supported.";
@@ -56,138 +55,73 @@ const deadLetterTopicConfig: ConfigDefinition<string, string> = {
  * All group configurations, under their Kafka names. Those of streams groups are stored without effect, as in a Kafka
  * cluster that has this feature disabled.
  */
-export const GROUP_SETTINGS = {
+export const GROUP_CONFIGS = {
   ...QUEUE_GROUP_CONFIGS,
-  "consumer.assignment.interval.ms": {
-    definition: keptInt(1000, 0, "assignments are computed without delay."),
-    level: "mixedGroups",
-  },
-  "consumer.assignor.offload.enable": {
-    definition: keptBoolean(true, "assignments are computed on the event loop."),
-    level: "mixedGroups",
-  },
-  "consumer.heartbeat.interval.ms": {
-    definition: intConfig({
-      default: 5000,
-      min: 1,
-      doc: "The heartbeat interval for members that use the consumer group protocol, in milliseconds.",
-    }),
-    level: "mixedGroups",
-  },
-  "consumer.session.timeout.ms": {
-    definition: intConfig({
-      default: 45_000,
-      min: 1,
-      doc: "The session timeout for members that use the consumer group protocol, in milliseconds.",
-    }),
-    level: "mixedGroups",
-  },
-  "errors.deadletterqueue.copy.headers.enable": {
-    definition: booleanConfig({
-      default: false,
-      doc: "Whether a dead letter that contains the key and value of the record that failed also contains its headers.",
-    }),
-    level: "scheduling",
-  },
-  "errors.deadletterqueue.copy.record.enable": {
-    definition: booleanConfig({
-      default: false,
-      doc: "Whether a dead letter contains the key and value of the record that failed.",
-    }),
-    level: "mixedGroups",
-  },
-  "errors.deadletterqueue.topic.name": { definition: deadLetterTopicConfig, level: "mixedGroups" },
-  "share.assignment.interval.ms": {
-    definition: keptInt(1000, 0, "assignments are computed without delay."),
-    level: "mixedGroups",
-  },
-  "share.assignor.offload.enable": {
-    definition: keptBoolean(true, "assignments are computed on the event loop."),
-    level: "mixedGroups",
-  },
-  "share.auto.offset.reset": { definition: offsetResetConfig, level: "mixedGroups" },
-  "share.delivery.count.limit": {
-    definition: overrideOf(SHARE_CONFIGS["group.share.delivery.count.limit"], 2),
-    level: "mixedGroups",
-  },
-  "share.heartbeat.interval.ms": {
-    definition: overrideOf(SHARE_CONFIGS["group.share.heartbeat.interval.ms"], 1),
-    level: "mixedGroups",
-  },
-  "share.isolation.level": {
-    definition: choiceConfig({
-      choices: ["read_committed", "read_uncommitted"],
-      default: "read_uncommitted",
-      doc: "Whether a share group skips aborted records and waits for open transactions (read_committed) or not.",
-    }),
-    level: "mixedGroups",
-  },
-  "share.partition.max.record.locks": {
-    definition: overrideOf(SHARE_CONFIGS["group.share.partition.max.record.locks"], 100),
-    level: "mixedGroups",
-  },
-  "share.record.lock.duration.ms": {
-    definition: overrideOf(SHARE_CONFIGS["group.share.record.lock.duration.ms"], 1000),
-    level: "mixedGroups",
-  },
-  "share.release.backoff.max.ms": {
-    definition: intConfig({
-      default: 60_000,
-      min: 0,
-      doc: "The longest delay of a released record in the exponential mode, in milliseconds.",
-    }),
-    level: "shareGroups",
-  },
-  "share.release.backoff.mode": {
-    definition: choiceConfig({
-      choices: ["off", "fixed", "exponential"],
-      default: "off",
-      doc: "How the next delivery of a released record is delayed: off, fixed, or exponential in its delivery count.",
-    }),
-    level: "shareGroups",
-  },
-  "share.release.backoff.ms": {
-    definition: intConfig({
-      default: 2000,
-      min: 0,
-      doc: "The delay of a released record in fixed mode, and its first delay in exponential mode, in milliseconds.",
-    }),
-    level: "shareGroups",
-  },
-  "share.renew.acknowledge.enable": {
-    definition: booleanConfig({
-      default: true,
-      doc: "Whether the members of a share group may renew the locks on their records.",
-    }),
-    level: "mixedGroups",
-  },
-  "share.session.timeout.ms": {
-    definition: overrideOf(SHARE_CONFIGS["group.share.session.timeout.ms"], 1),
-    level: "mixedGroups",
-  },
-  "streams.acceptable.recovery.lag": {
-    definition: keptConfig(longConfig({ default: 10_000, min: 0, doc: NO_STREAMS })),
-    level: "mixedGroups",
-  },
-  "streams.assignment.interval.ms": { definition: keptInt(1000, 0, NO_STREAMS), level: "mixedGroups" },
-  "streams.assignor.name": {
-    definition: keptConfig(stringConfig({ default: null, doc: NO_STREAMS })),
-    level: "mixedGroups",
-  },
-  "streams.assignor.offload.enable": { definition: keptBoolean(true, NO_STREAMS), level: "mixedGroups" },
-  "streams.heartbeat.interval.ms": { definition: keptInt(5000, 1, NO_STREAMS), level: "mixedGroups" },
-  "streams.initial.rebalance.delay.ms": { definition: keptInt(3000, 0, NO_STREAMS), level: "mixedGroups" },
-  "streams.num.standby.replicas": { definition: keptInt(0, 0, NO_STREAMS), level: "mixedGroups" },
-  "streams.num.warmup.replicas": { definition: keptInt(2, 0, NO_STREAMS), level: "mixedGroups" },
-  "streams.rack.aware.assignment.tags": {
-    definition: keptConfig(listConfig({ default: "", doc: NO_STREAMS })),
-    level: "mixedGroups",
-  },
-  "streams.session.timeout.ms": { definition: keptInt(45_000, 1, NO_STREAMS), level: "mixedGroups" },
-  "streams.task.offset.interval.ms": { definition: keptInt(60_000, 1, NO_STREAMS), level: "mixedGroups" },
-} as const satisfies Settings;
-
-export const GROUP_CONFIGS = definitionsOf(GROUP_SETTINGS);
+  "consumer.assignment.interval.ms": keptInt(1000, 0, "assignments are computed without delay."),
+  "consumer.assignor.offload.enable": keptBoolean(true, "assignments are computed on the event loop."),
+  "consumer.heartbeat.interval.ms": intConfig({
+    default: 5000,
+    min: 1,
+    doc: "The heartbeat interval for members that use the consumer group protocol, in milliseconds.",
+  }),
+  "consumer.session.timeout.ms": intConfig({
+    default: 45_000,
+    min: 1,
+    doc: "The session timeout for members that use the consumer group protocol, in milliseconds.",
+  }),
+  "errors.deadletterqueue.copy.headers.enable": booleanConfig({
+    default: false,
+    doc: "Whether a dead letter that contains the key and value of the record that failed also contains its headers.",
+  }),
+  "errors.deadletterqueue.copy.record.enable": booleanConfig({
+    default: false,
+    doc: "Whether a dead letter contains the key and value of the record that failed.",
+  }),
+  "errors.deadletterqueue.topic.name": deadLetterTopicConfig,
+  "share.assignment.interval.ms": keptInt(1000, 0, "assignments are computed without delay."),
+  "share.assignor.offload.enable": keptBoolean(true, "assignments are computed on the event loop."),
+  "share.auto.offset.reset": offsetResetConfig,
+  "share.delivery.count.limit": overrideOf(SHARE_CONFIGS["group.share.delivery.count.limit"], 2),
+  "share.heartbeat.interval.ms": overrideOf(SHARE_CONFIGS["group.share.heartbeat.interval.ms"], 1),
+  "share.isolation.level": choiceConfig({
+    choices: ["read_committed", "read_uncommitted"],
+    default: "read_uncommitted",
+    doc: "Whether a share group skips aborted records and waits for open transactions (read_committed) or not.",
+  }),
+  "share.partition.max.record.locks": overrideOf(SHARE_CONFIGS["group.share.partition.max.record.locks"], 100),
+  "share.record.lock.duration.ms": overrideOf(SHARE_CONFIGS["group.share.record.lock.duration.ms"], 1000),
+  "share.release.backoff.max.ms": intConfig({
+    default: 60_000,
+    min: 0,
+    doc: "The longest delay of a released record in the exponential mode, in milliseconds.",
+  }),
+  "share.release.backoff.mode": choiceConfig({
+    choices: ["off", "fixed", "exponential"],
+    default: "off",
+    doc: "How the next delivery of a released record is delayed: off, fixed, or exponential in its delivery count.",
+  }),
+  "share.release.backoff.ms": intConfig({
+    default: 2000,
+    min: 0,
+    doc: "The delay of a released record in fixed mode, and its first delay in exponential mode, in milliseconds.",
+  }),
+  "share.renew.acknowledge.enable": booleanConfig({
+    default: true,
+    doc: "Whether the members of a share group may renew the locks on their records.",
+  }),
+  "share.session.timeout.ms": overrideOf(SHARE_CONFIGS["group.share.session.timeout.ms"], 1),
+  "streams.acceptable.recovery.lag": keptConfig(longConfig({ default: 10_000, min: 0, doc: NO_STREAMS })),
+  "streams.assignment.interval.ms": keptInt(1000, 0, NO_STREAMS),
+  "streams.assignor.name": keptConfig(stringConfig({ default: null, doc: NO_STREAMS })),
+  "streams.assignor.offload.enable": keptBoolean(true, NO_STREAMS),
+  "streams.heartbeat.interval.ms": keptInt(5000, 1, NO_STREAMS),
+  "streams.initial.rebalance.delay.ms": keptInt(3000, 0, NO_STREAMS),
+  "streams.num.standby.replicas": keptInt(0, 0, NO_STREAMS),
+  "streams.num.warmup.replicas": keptInt(2, 0, NO_STREAMS),
+  "streams.rack.aware.assignment.tags": keptConfig(listConfig({ default: "", doc: NO_STREAMS })),
+  "streams.session.timeout.ms": keptInt(45_000, 1, NO_STREAMS),
+  "streams.task.offset.interval.ms": keptInt(60_000, 1, NO_STREAMS),
+} as const;
 
 export type GroupConfigName = keyof typeof GROUP_CONFIGS;
 

@@ -21,7 +21,7 @@ export { checkOptions, normalizedOptions, OPTION_NAMES } from "./check-options.t
 export { validateClientMetricsConfig } from "./client-metrics-configs.ts";
 export { AWAIT_REPLICAS, AWAIT_REPLICAS_CONFIG, EXPECTED_SIZE, EXPECTED_SIZE_CONFIG } from "./cluster-size-config.ts";
 export type { CompactionConfig } from "./compaction-config.ts";
-export { INT_MAX, isLargeLong, LONG_MAX, NO_LIMIT, splitList } from "./config-definition.ts";
+export { INT_MAX, isLargeLong, isLargeNegativeLong, LONG_MAX, NO_LIMIT, splitList } from "./config-definition.ts";
 export { ConfigError } from "./config-error.ts";
 export { CORDONED_LOG_DIRS } from "./cordon-config.ts";
 export {
@@ -39,7 +39,6 @@ export {
   type NodeConfigMap,
 } from "./describe-configs.ts";
 export {
-  DYNAMIC_NODE_SETTINGS,
   dynamicNodeConfig,
   isSecretConfig,
   isUnknownConfig,
@@ -53,13 +52,12 @@ export {
 } from "./effective-group-config.ts";
 export { effectiveTopicConfig, ownTopicConfig, STANDARD_TOPIC_CONFIG } from "./effective-topic-config.ts";
 export { foreignNodeConfig } from "./foreign-node-configs.ts";
-export { GROUP_CONFIGS, GROUP_SETTINGS, isGroupConfigName } from "./group-configs.ts";
+export { GROUP_CONFIGS, isGroupConfigName } from "./group-configs.ts";
 export { FEATURE_LEVEL_HOLD, FINALIZE_DELAY_MS } from "./hold-config.ts";
 export { whyValueIgnored } from "./ignored-values.ts";
 export { canonicalAddress } from "./ip-address.ts";
 export { isDynamicListenerConfig, LISTENER_PREFIX, listenerSettings } from "./listener-configs.ts";
 export { NODE_CONFIG_SYNONYMS, NODE_CONFIGS, type NodeConfigName, type NodeConfigValues } from "./node-configs.ts";
-export { isQueueGroupConfig } from "./queue-configs.ts";
 export { CONFIG_RESOURCE } from "./resource-types.ts";
 export { safetyNearMiss } from "./safety-names.ts";
 export { SCHEDULE_JOBS_MAX } from "./schedule-configs.ts";
@@ -92,5 +90,6 @@ export {
   type StoredCompression,
   TOPIC_CONFIGS,
   type TopicConfig,
+  type TopicConfigName,
 } from "./topic-configs.ts";
 export { TOPIC_SETTINGS } from "./topic-settings.ts";

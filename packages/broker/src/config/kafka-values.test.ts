@@ -36,6 +36,6 @@ it.each([
   ["min.cleanable.dirty.ratio", "0.5f"],
   ["retention.bytes", LONG_MIN],
 ])("accepts %s=%s for a topic only once every node does", (name, value) => {
-  expect(validateTopicConfigs([{ name, value }], LEVELS.recovery - 1)).toContain("is not supported before");
-  expect(validateTopicConfigs([{ name, value }], LEVELS.recovery)).toBeNull();
+  expect(validateTopicConfigs([{ name, value }], LEVELS.oldest - 1)).toContain("is not supported before");
+  expect(validateTopicConfigs([{ name, value }], LEVELS.oldest)).toBeNull();
 });

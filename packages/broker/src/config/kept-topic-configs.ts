@@ -10,7 +10,6 @@ const UPLOADS = "remote.backup.max.age.ms determines when records are uploaded."
 export const KEPT_TOPIC_CONFIGS = {
   "compression.lz4.level": {
     definition: keptConfig(intConfig({ default: 9, min: 1, max: 17, doc: "the lz4 compressor has only one level." })),
-    level: "kafkaConfigs",
     nodeName: "compression.lz4.level",
     member: null,
     isInKafka: true,
@@ -19,21 +18,18 @@ export const KEPT_TOPIC_CONFIGS = {
     definition: keptConfig(
       longConfig({ default: 60_000, min: 0, doc: "files are deleted as soon as they have no readers." }),
     ),
-    level: "kafkaConfigs",
     nodeName: "log.segment.delete.delay.ms",
     member: null,
     isInKafka: true,
   },
   "flush.ms": {
     definition: keptConfig(limitConfig({ min: 0, doc: "every batch is submitted to disk immediately." })),
-    level: "kafkaConfigs",
     nodeName: "log.flush.interval.ms",
     member: null,
     isInKafka: true,
   },
   "index.interval.bytes": {
     definition: keptConfig(intConfig({ default: 4096, min: 0, doc: "indexes use their own interval." })),
-    level: "kafkaConfigs",
     nodeName: "log.index.interval.bytes",
     member: null,
     isInKafka: true,
@@ -42,35 +38,30 @@ export const KEPT_TOPIC_CONFIGS = {
     definition: keptConfig(
       intConfig({ default: 2_147_483_639, min: 1, doc: "a compressed batch may decompress to at most 256 MiB." }),
     ),
-    level: "kafkaConfigs",
     nodeName: null,
     member: null,
     isInKafka: true,
   },
   preallocate: {
     definition: keptConfig(booleanConfig({ default: false, doc: "the journal preallocates its own files." })),
-    level: "kafkaConfigs",
     nodeName: "log.preallocate",
     member: null,
     isInKafka: true,
   },
   "remote.copy.lag.bytes": {
     definition: keptConfig(longConfig({ default: -1, min: -1, doc: UPLOADS })),
-    level: "kafkaConfigs",
     nodeName: "log.remote.copy.lag.bytes",
     member: null,
     isInKafka: true,
   },
   "remote.copy.lag.ms": {
     definition: keptConfig(longConfig({ default: 0, min: -1, doc: UPLOADS })),
-    level: "kafkaConfigs",
     nodeName: "log.remote.copy.lag.ms",
     member: null,
     isInKafka: true,
   },
   "segment.index.bytes": {
     definition: keptConfig(intConfig({ default: 10_485_760, min: 4, doc: "indexes grow as needed." })),
-    level: "kafkaConfigs",
     nodeName: "log.index.size.max.bytes",
     member: null,
     isInKafka: true,
@@ -79,7 +70,6 @@ export const KEPT_TOPIC_CONFIGS = {
     definition: keptConfig(
       longConfig({ default: 0, min: 0, doc: "rolling many segments at the same time has no extra cost." }),
     ),
-    level: "kafkaConfigs",
     nodeName: "log.roll.jitter.ms",
     member: null,
     isInKafka: true,
@@ -90,14 +80,12 @@ export const KEPT_TOPIC_CONFIGS = {
 export const FORMER_TOPIC_CONFIGS = {
   "message.downconversion.enable": {
     definition: keptConfig(booleanConfig({ default: true, doc: "no supported client needs an older message format." })),
-    level: "kafkaConfigs",
     nodeName: null,
     member: null,
     isInKafka: false,
   },
   "message.format.version": {
     definition: keptConfig(stringConfig({ default: "3.0-IV1", doc: "there is only one message format." })),
-    level: "kafkaConfigs",
     nodeName: null,
     member: null,
     isInKafka: false,
@@ -109,7 +97,6 @@ export const FORMER_TOPIC_CONFIGS = {
         "The value of message.timestamp.before.max.ms and message.timestamp.after.max.ms if the topic does not set " +
         "them.",
     }),
-    level: "kafkaConfigs",
     nodeName: null,
     member: null,
     isInKafka: false,

@@ -1,6 +1,6 @@
 import { QUEUE_ENABLE, QUEUE_PAUSED_TOPICS, QUEUE_TOPICS } from "@chronik/kafka-protocol/internal";
 import { booleanConfig, listConfig } from "./config-definition.ts";
-import type { Settings, TopicSettings } from "./setting.ts";
+import type { TopicSettings } from "./setting.ts";
 
 export const QUEUE_TOPIC_CONFIGS = {
   [QUEUE_ENABLE]: {
@@ -10,7 +10,6 @@ export const QUEUE_TOPIC_CONFIGS = {
         "Whether the topic is a job queue, whose retention stops at the oldest unfinished job. If it is not set, " +
         "the settings of a share group can have the same effect.",
     }),
-    level: "queues",
     nodeName: null,
     member: null,
     isInKafka: false,
@@ -18,18 +17,12 @@ export const QUEUE_TOPIC_CONFIGS = {
 } as const satisfies TopicSettings;
 
 export const QUEUE_GROUP_CONFIGS = {
-  [QUEUE_PAUSED_TOPICS]: {
-    definition: listConfig({ default: "", doc: "The topics from which a share group acquires no records." }),
-    level: "queues",
-  },
-  [QUEUE_TOPICS]: {
-    definition: listConfig({
-      default: "",
-      doc: "The job queues that keep their jobs until this share group has finished them. If set and empty, none does.",
-    }),
-    level: "queues",
-  },
-} as const satisfies Settings;
+  [QUEUE_PAUSED_TOPICS]: listConfig({ default: "", doc: "The topics from which a share group acquires no records." }),
+  [QUEUE_TOPICS]: listConfig({
+    default: "",
+    doc: "The job queues that keep their jobs until this share group has finished them. If set and empty, none does.",
+  }),
+} as const;
 
 /** These are described only if set, because tools would copy them to an Apache Kafka cluster, which rejects them. */
 export function isQueueGroupConfig(name: string): boolean {

@@ -15,14 +15,12 @@ export const SCHEDULE_CONFIGS = {
         "The maximum number of waiting jobs and remembered job ids in a schedule topic. Each takes up to 100 bytes " +
         "of the leader's memory.",
     }),
-    level: "scheduling",
     nodeName: null,
     member: null,
     isInKafka: false,
   },
   [SCHEDULE_SOURCE]: {
     definition: topicNameConfig("The schedule topic that may deliver its due records to this topic."),
-    level: "scheduling",
     nodeName: null,
     member: null,
     isInKafka: false,
@@ -32,7 +30,6 @@ export const SCHEDULE_CONFIGS = {
       "Makes the topic a schedule topic, whose records are delivered to the named topic when they are due. It can be " +
         "set only when the topic is created, and requires one partition and cleanup.policy=compact.",
     ),
-    level: "scheduling",
     nodeName: null,
     member: null,
     isInKafka: false,

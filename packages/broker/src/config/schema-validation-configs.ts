@@ -7,28 +7,24 @@ const TOPIC_NAME_STRATEGY = "io.confluent.kafka.serializers.subject.TopicNameStr
 export const SCHEMA_VALIDATION_CONFIGS = {
   "confluent.key.schema.validation": {
     definition: validationConfig("key"),
-    level: "schemaRegistry",
     nodeName: null,
     member: null,
     isInKafka: false,
   },
   "confluent.key.subject.name.strategy": {
     definition: strategyConfig("key"),
-    level: "schemaRegistry",
     nodeName: null,
     member: null,
     isInKafka: false,
   },
   "confluent.value.schema.validation": {
     definition: validationConfig("value"),
-    level: "schemaRegistry",
     nodeName: null,
     member: null,
     isInKafka: false,
   },
   "confluent.value.subject.name.strategy": {
     definition: strategyConfig("value"),
-    level: "schemaRegistry",
     nodeName: null,
     member: null,
     isInKafka: false,

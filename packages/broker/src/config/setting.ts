@@ -1,20 +1,14 @@
 import type { ConfigDefinition } from "./config-definition.ts";
 
-/** Declares a configuration that is stored in the cluster's metadata. */
-export interface Setting {
-  /** The type, default, limits and description. */
-  readonly definition: ConfigDefinition<unknown>;
-  /**
-   * The feature level that introduced the configuration, as a key of `LEVELS` in `metadata/feature-level.ts`. If later
-   * levels added values, a function returns the level of a value. `metadata/config-level.ts` does not compile if the
-   * key does not exist.
-   */
-  readonly level: string | ((value: string) => string);
-}
-
 /** Declares a topic configuration. See "Add a topic configuration" in CONTRIBUTING.md. */
-export interface TopicSetting extends Setting {
+export interface TopicSetting {
+  /** The type, default, limits and description. */
   readonly definition: ConfigDefinition<unknown, string>;
+  /**
+   * The feature level that introduced the configuration, as a key of `LEVELS` in `metadata/feature-level.ts`. Omitted if
+   * the previous release has the configuration; `metadata/replay/topic-config-levels.ts` then has its level.
+   */
+  readonly level?: string;
   /** The node configuration that holds the default for all topics, usually `log.…`. Null if there is none. */
   readonly nodeName: string | null;
   /**
@@ -29,13 +23,12 @@ export interface TopicSetting extends Setting {
   readonly isInKafka: boolean;
 }
 
-export type Settings = Readonly<Record<string, Setting>>;
 export type TopicSettings = Readonly<Record<string, TopicSetting>>;
 
-type Definitions<Table extends Settings> = { -readonly [Name in keyof Table]: Table[Name]["definition"] };
+type Definitions<Table extends TopicSettings> = { -readonly [Name in keyof Table]: Table[Name]["definition"] };
 
 /** Returns the definitions of the settings, in the same order. */
-export function definitionsOf<Table extends Settings>(settings: Table): Definitions<Table> {
+export function definitionsOf<Table extends TopicSettings>(settings: Table): Definitions<Table> {
   const entries = Object.entries(settings).map(([name, { definition }]) => [name, definition]);
   return Object.fromEntries(entries) as Definitions<Table>;
 }

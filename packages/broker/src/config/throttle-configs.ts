@@ -1,28 +1,22 @@
 /** Kafka's replication throttle settings (KIP-73). */
 import { type ConfigDefinition, limitConfig, splitList } from "./config-definition.ts";
-import type { Settings, TopicSettings } from "./setting.ts";
+import type { TopicSettings } from "./setting.ts";
 
 /** Node configurations. They are dynamic only, so every node knows the rates of all others from the metadata. */
 export const THROTTLED_RATE_CONFIGS = {
-  "follower.replication.throttled.rate": {
-    definition: limitConfig({
-      min: 0,
-      doc:
-        "The maximum bytes per second that the node receives, from all leaders together, for its out-of-sync " +
-        "replicas that are listed in follower.replication.throttled.replicas.",
-    }),
-    level: "first",
-  },
-  "leader.replication.throttled.rate": {
-    definition: limitConfig({
-      min: 0,
-      doc:
-        "The maximum bytes per second that the node sends to out-of-sync followers of the partitions for which it is " +
-        "listed in leader.replication.throttled.replicas.",
-    }),
-    level: "first",
-  },
-} as const satisfies Settings;
+  "follower.replication.throttled.rate": limitConfig({
+    min: 0,
+    doc:
+      "The maximum bytes per second that the node receives, from all leaders together, for its out-of-sync " +
+      "replicas that are listed in follower.replication.throttled.replicas.",
+  }),
+  "leader.replication.throttled.rate": limitConfig({
+    min: 0,
+    doc:
+      "The maximum bytes per second that the node sends to out-of-sync followers of the partitions for which it is " +
+      "listed in leader.replication.throttled.replicas.",
+  }),
+} as const;
 
 /** Topic configurations. */
 export const THROTTLED_REPLICAS_CONFIGS = {
@@ -31,7 +25,6 @@ export const THROTTLED_REPLICAS_CONFIGS = {
       "The replicas that follower.replication.throttled.rate applies to while they are out of sync, as a list of " +
         "partition:node, or * for all.",
     ),
-    level: "kafkaConfigs",
     nodeName: null,
     member: null,
     isInKafka: true,
@@ -41,7 +34,6 @@ export const THROTTLED_REPLICAS_CONFIGS = {
       "The replicas that leader.replication.throttled.rate applies to while they lead, as a list of partition:node, " +
         "or * for all. In-sync followers are never throttled.",
     ),
-    level: "kafkaConfigs",
     nodeName: null,
     member: null,
     isInKafka: true,

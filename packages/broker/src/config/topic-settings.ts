@@ -7,12 +7,8 @@ import {
   choiceConfig,
   doubleConfig,
   intConfig,
-  isLargeLong,
-  isLargeNegativeLong,
-  LONG_MAX,
   limitConfig,
   longConfig,
-  splitList,
 } from "./config-definition.ts";
 import { FORMER_TOPIC_CONFIGS, KEPT_TOPIC_CONFIGS } from "./kept-topic-configs.ts";
 import { QUEUE_TOPIC_CONFIGS } from "./queue-configs.ts";
@@ -39,7 +35,6 @@ export const TOPIC_SETTINGS = {
       default: false,
       doc: "Whether share groups may use the topic as their dead-letter topic.",
     }),
-    level: "kafkaConfigs",
     nodeName: null,
     member: null,
     isInKafka: true,
@@ -50,17 +45,12 @@ export const TOPIC_SETTINGS = {
   ...THROTTLED_REPLICAS_CONFIGS,
   "cleanup.policy": {
     definition: cleanupPolicyConfig,
-    level: (value) => {
-      if (splitList(value).length === 0) return "kafkaConfigs";
-      return value === "delete" ? "first" : "operations";
-    },
     nodeName: "log.cleanup.policy",
     member: "cleanupPolicy",
     isInKafka: true,
   },
   "compression.gzip.level": {
     definition: gzipLevelConfig,
-    level: (value) => (/^[+-]?0+[1-9]$/.test(value) ? "recovery" : "kafkaConfigs"),
     nodeName: "compression.gzip.level",
     member: "compression.gzipLevel",
     isInKafka: true,
@@ -73,7 +63,6 @@ export const TOPIC_SETTINGS = {
         "The compression codec for stored batches. The leader recompresses batches that use a different codec. The " +
         "value producer retains the producer's codec.",
     }),
-    level: (value) => (value === "producer" ? "first" : "kafkaConfigs"),
     nodeName: "compression.type",
     member: "compression.type",
     isInKafka: true,
@@ -85,7 +74,6 @@ export const TOPIC_SETTINGS = {
       max: 22,
       doc: "The compression level to use if compression.type is zstd.",
     }),
-    level: "kafkaConfigs",
     nodeName: "compression.zstd.level",
     member: "compression.zstdLevel",
     isInKafka: true,
@@ -98,7 +86,6 @@ export const TOPIC_SETTINGS = {
         "The time in milliseconds that a compacted log retains a tombstone after removing the records that it " +
         "deletes. A consumer that reads from the beginning must reach the end within this time.",
     }),
-    level: "operations",
     nodeName: "log.cleaner.delete.retention.ms",
     member: "compaction.deleteRetentionMs",
     isInKafka: true,
@@ -110,7 +97,6 @@ export const TOPIC_SETTINGS = {
         "Whether requests are rejected that delete the topic or its records, add partitions, or shorten its " +
         "retention. The default is true for internal topics and _schemas.",
     }),
-    level: "safeOperations",
     nodeName: null,
     member: null,
     isInKafka: false,
@@ -123,7 +109,6 @@ export const TOPIC_SETTINGS = {
         "node that crashes loses them. With 1, or with Kafka's default (the maximum value), records are always on " +
         "disk before they are acknowledged.",
     }),
-    level: limitSince("operations"),
     // Each topic must opt in to early acknowledgments.
     nodeName: null,
     member: "flushMessages",
@@ -147,7 +132,6 @@ export const TOPIC_SETTINGS = {
       min: 1,
       doc: "The maximum time in milliseconds that a record remains uncompacted, regardless of the dirty ratio.",
     }),
-    level: limitSince("operations"),
     nodeName: "log.cleaner.max.compaction.lag.ms",
     member: "compaction.lagMsMax",
     isInKafka: true,
@@ -160,7 +144,6 @@ export const TOPIC_SETTINGS = {
         "The largest record batch that the topic accepts, in bytes, after compression and including headers. A " +
         "batch is also limited by socket.request.max.bytes and to 256 MiB.",
     }),
-    level: "first",
     nodeName: "message.max.bytes",
     member: "messageBytesMax",
     isInKafka: true,
@@ -173,7 +156,6 @@ export const TOPIC_SETTINGS = {
         "The maximum time in milliseconds that a record's timestamp may be ahead of the leader's clock. Records " +
         "with later timestamps are rejected, because they would delay retention.",
     }),
-    level: limitSince("accidents"),
     nodeName: "log.message.timestamp.after.max.ms",
     member: "messageTimestampAfterMaxMs",
     isInKafka: true,
@@ -185,7 +167,6 @@ export const TOPIC_SETTINGS = {
         "The maximum time in milliseconds that a record's timestamp may be behind the leader's clock. " +
         "Older records are rejected.",
     }),
-    level: limitSince("accidents"),
     nodeName: "log.message.timestamp.before.max.ms",
     member: "messageTimestampBeforeMaxMs",
     isInKafka: true,
@@ -198,7 +179,6 @@ export const TOPIC_SETTINGS = {
         "Whether a record's timestamp is set by the producer (CreateTime) or by the leader when it appends " +
         "the record (LogAppendTime).",
     }),
-    level: "first",
     nodeName: "log.message.timestamp.type",
     member: "messageTimestampType",
     isInKafka: true,
@@ -210,10 +190,6 @@ export const TOPIC_SETTINGS = {
       max: 1,
       doc: "The minimum fraction of a log that must be uncompacted before the log is compacted again.",
     }),
-    level: (value) => {
-      if (/[\d.][df]$/i.test(value)) return "recovery";
-      return /^\d*\.?\d+$/.test(value) ? "operations" : "kafkaConfigs";
-    },
     nodeName: "log.cleaner.min.cleanable.ratio",
     member: "compaction.dirtyRatioMin",
     isInKafka: true,
@@ -224,7 +200,6 @@ export const TOPIC_SETTINGS = {
       min: 0,
       doc: "The minimum time in milliseconds that a record remains uncompacted.",
     }),
-    level: "operations",
     nodeName: "log.cleaner.min.compaction.lag.ms",
     member: "compaction.lagMsMin",
     isInKafka: true,
@@ -237,7 +212,6 @@ export const TOPIC_SETTINGS = {
         "The minimum number of in-sync replicas, including the leader, that must have a batch before it is " +
         "committed. It is capped at the partition's replica count.",
     }),
-    level: "first",
     nodeName: "min.insync.replicas",
     member: "minInsyncReplicas",
     isInKafka: true,
@@ -251,10 +225,6 @@ export const TOPIC_SETTINGS = {
         "The size in bytes to retain per partition. The oldest segments are deleted as long as at least this much " +
         "remains. Set to -1 for no size limit.",
     }),
-    level: (value) => {
-      if (isLargeNegativeLong(value)) return "recovery";
-      return Number(value) < -1 ? "kafkaConfigs" : firstIf("-1", value);
-    },
     nodeName: "log.retention.bytes",
     member: "retentionBytes",
     isInKafka: true,
@@ -267,7 +237,6 @@ export const TOPIC_SETTINGS = {
         "The minimum time in milliseconds to retain records, measured from their arrival, or from their timestamps " +
         "if those are later. Downtime does not count. Only whole segments are deleted. Set to -1 for no time limit.",
     }),
-    level: (value) => firstIf("-1", value),
     nodeName: "log.retention.ms",
     member: "retentionMs",
     isInKafka: true,
@@ -278,7 +247,6 @@ export const TOPIC_SETTINGS = {
       min: 1_048_576,
       doc: "The size in bytes at which a new log segment is rolled. The default acts as at most 1/16 of the volume.",
     }),
-    level: "first",
     nodeName: "log.segment.bytes",
     member: "segmentBytes",
     isInKafka: true,
@@ -289,7 +257,6 @@ export const TOPIC_SETTINGS = {
       min: 1,
       doc: "The time in milliseconds after which a new log segment is rolled, measured from its first append.",
     }),
-    level: "first",
     nodeName: "log.roll.ms",
     member: "segmentMs",
     isInKafka: true,
@@ -301,7 +268,6 @@ export const TOPIC_SETTINGS = {
         "Whether a replica that may lack acknowledged records can be elected leader as a last resort. Any " +
         "records that it lacks are lost.",
     }),
-    level: (value) => firstIf("false", value),
     nodeName: "unclean.leader.election.enable",
     member: null,
     isInKafka: true,
@@ -309,14 +275,3 @@ export const TOPIC_SETTINGS = {
   ...KEPT_TOPIC_CONFIGS,
   ...FORMER_TOPIC_CONFIGS,
 } as const satisfies TopicSettings;
-
-/** Returns the level of a value, for a configuration that accepted just the value `only` below level `operations`. */
-function firstIf(only: string, value: string) {
-  if (isLargeLong(value)) return "kafkaConfigs";
-  return value === only ? "first" : "operations";
-}
-
-/** Returns the `level` of a limit that accepted exactly the maximum long as "no limit" below level `kafkaConfigs`. */
-function limitSince<const Level extends string>(level: Level) {
-  return (value: string) => (isLargeLong(value) && value !== LONG_MAX ? "kafkaConfigs" : level);
-}

@@ -1,7 +1,6 @@
 import { ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
-import type { MetadataImage } from "../metadata/index.ts";
 import { sendPeerRequest, type UnsplitPeerRequest } from "../peers/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../ports.ts";
 
@@ -20,7 +19,6 @@ export interface PeerRequestPorts {
 
 export interface PeerBatcherOptions {
   readonly peers: PeerRequestPorts;
-  readonly image: () => MetadataImage;
 }
 
 /**
@@ -60,16 +58,14 @@ interface Recipient<Payload, Result> {
 /** Batches concurrent items for the same node into one peer request. */
 export class PeerBatcher<Payload, Result> {
   readonly #peers: PeerRequestPorts;
-  readonly #image: () => MetadataImage;
   readonly #protocol: PeerBatchProtocol<Payload, Result>;
   readonly #recipients = new Map<NodeId, Recipient<Payload, Result>>();
   /** Sequence numbers of in-flight requests, ascending. */
   readonly #open = new Set<number>();
   #number = 0;
 
-  constructor({ peers, image }: PeerBatcherOptions, protocol: PeerBatchProtocol<Payload, Result>) {
+  constructor({ peers }: PeerBatcherOptions, protocol: PeerBatchProtocol<Payload, Result>) {
     this.#peers = peers;
-    this.#image = image;
     this.#protocol = protocol;
   }
 
@@ -107,15 +103,12 @@ export class PeerBatcher<Payload, Result> {
       for (const [index, { done }] of items.entries()) done(results?.[index] ?? null);
     };
     const { request } = this.#protocol;
-    const { featureLevel } = this.#image();
-    const address = featureLevel < request.level ? undefined : addressOf(node);
+    const address = addressOf(node);
     if (address === undefined) return timers.defer(() => onResponse(null));
     const firstOpen = this.#open.values().next().value!;
     const asked = items.map((item) => item.asked);
     const body = this.#protocol.join(asked, { number, firstOpen });
-    sendPeerRequest(request, { network, featureLevel }, address, body, (result) =>
-      onResponse(this.#read(node, asked, result)),
-    );
+    sendPeerRequest(request, { network }, address, body, (result) => onResponse(this.#read(node, asked, result)));
   }
 
   #read(node: NodeId, asked: readonly Payload[], response: unknown): readonly Result[] | null {

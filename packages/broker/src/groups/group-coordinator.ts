@@ -141,16 +141,6 @@ export class GroupCoordinator {
     for (const shard of this.#runtime.shards()) shard.shareGroups.topicsChanged();
   }
 
-  /** Returns the protocol of a consumer group that has members, or null if this node coordinates no such group. */
-  protocolOf(groupId: string): "classic" | "consumer" | null {
-    const shard = this.#runtime.shardOf(groupId);
-    if (typeof shard === "number") return null;
-    return shard.with(groupId, false, (group) => {
-      if (group === null || group.state === "Empty" || group.state === "Dead") return null;
-      return group instanceof Group ? "classic" : "consumer";
-    });
-  }
-
   join(request: JoinRequest, respond: (response: JoinResult) => void): void {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const { sessionTimeoutMsMin, sessionTimeoutMsMax } = this.#options;

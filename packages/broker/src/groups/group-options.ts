@@ -28,8 +28,6 @@ export interface GroupOptions {
   readonly consumersOf?: (groupId: string) => ConsumerGroupOptions;
   /** `group.consumer.migration.policy`: the directions in which a group with members may change its protocol. */
   readonly migrationPolicy: "bidirectional" | "upgrade" | "downgrade" | "disabled";
-  /** Whether all nodes can load a group with members of both protocols. */
-  mayMixProtocols(): boolean;
 }
 
 /**

@@ -185,7 +185,6 @@ describe("the node logs why it rejects", () => {
   test.each<[string, Setup]>([
     ["policy is disabled", { groups: { migrationPolicy: "disabled" } }],
     ["policy is downgrade", { groups: { migrationPolicy: "downgrade" } }],
-    ["all nodes", { groups: { mayMixProtocols: () => false } }],
     ["protocol type", { request: { protocolType: "connect" } }],
     ["custom assignor", { request: subscribing([], "stream"), userData: Uint8Array.of(1) }],
   ])("an upgrade: %s", (reason, setup) => {

@@ -19,8 +19,6 @@ import type { TopicNames } from "./topic-names.ts";
 /** Assignors that do not depend on user data in assignments, although librdkafka puts some there. */
 const STANDARD_ASSIGNORS: ReadonlySet<string> = new Set(["range", "roundrobin", "sticky", "cooperative-sticky"]);
 
-const FEATURE_LEVEL_TOO_LOW = "a group can mix protocols only after the upgrade of all nodes is finalized";
-
 /** A classic member and the partitions that it may be consuming. */
 interface Claim extends ClassicSubscription {
   readonly memberId: string;
@@ -51,8 +49,7 @@ export function upgraded(group: Group, options: GroupOptions, topics: TopicNames
 
 /** Returns why no classic member may join or rejoin a running consumer protocol group, or null. */
 export function classicJoinProblem(options: GroupOptions): string | null {
-  if (options.migrationPolicy === "disabled") return "group.consumer.migration.policy is disabled";
-  return options.mayMixProtocols() ? null : FEATURE_LEVEL_TOO_LOW;
+  return options.migrationPolicy === "disabled" ? "group.consumer.migration.policy is disabled" : null;
 }
 
 /** Whether only classic members remain, and the settings allow the group to become a classic group. */
@@ -96,7 +93,6 @@ export function downgraded(
 function upgradeProblem(group: Group, options: GroupOptions): string | null {
   const { migrationPolicy: policy, consumers } = options;
   if (policy !== "bidirectional" && policy !== "upgrade") return `group.consumer.migration.policy is ${policy}`;
-  if (!options.mayMixProtocols()) return FEATURE_LEVEL_TOO_LOW;
   if (group.protocolType !== CONSUMER_PROTOCOL_TYPE) return `its protocol type is "${group.protocolType}"`;
   const isTooLarge = [...group.members].length > consumers.sizeMax;
   return isTooLarge ? `it has more members than group.consumer.max.size (${consumers.sizeMax})` : null;

@@ -11,7 +11,7 @@ import {
   internalTopicDirectory,
   internalTopicLog,
 } from "../coordinator/index.ts";
-import { LEVELS, OFFSETS_TOPIC, topicNamed } from "../metadata/index.ts";
+import { OFFSETS_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { AddPartitions, ReplicaServices } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { hasAuthorizer } from "../security/index.ts";
@@ -104,7 +104,6 @@ function makeCoordinator(
       consumers: options.consumerGroups,
       consumersOf: (groupId) => liveConsumerOptions(services, groupId),
       migrationPolicy: options.consumerGroups.migrationPolicy ?? "bidirectional",
-      mayMixProtocols: () => image().featureLevel >= LEVELS.mixedGroups,
       offsetMetadataLengthMax: options.offsetMetadataBytesMax,
       get offsetsRetentionMs() {
         return (services.config.options.offsetsRetentionMinutes ?? Number.POSITIVE_INFINITY) * MS_PER_MINUTE;

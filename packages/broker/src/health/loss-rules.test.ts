@@ -1,16 +1,17 @@
 import { expect, test } from "vitest";
-import { LEVELS, mapPartitions, withLoss } from "../metadata/index.ts";
+import { mapPartitions, withLoss } from "../metadata/index.ts";
 import { createTopic, TestCluster } from "../metadata/testing/cluster.ts";
+import { OLD_LEVELS } from "../metadata/testing/old-levels.ts";
 import { describeLosses, hasUnacknowledgedLoss } from "./loss-rules.ts";
 
 function findingsOf({ image }: TestCluster) {
-  return describeLosses(image, [...image.topics.values()].filter(hasUnacknowledgedLoss));
+  return describeLosses([...image.topics.values()].filter(hasUnacknowledgedLoss));
 }
 
 test.each([
-  [LEVELS.safeguards, true, /chronik log dump --records .* acknowledge the loss$/],
-  [LEVELS.backup, false, /acknowledge the loss, which finalizes the upgrade$/],
-])("a loss at level %i is a problem: %s", (featureLevel, isProblem, advice) => {
+  [OLD_LEVELS.safeguards, true, /chronik log dump --records .* acknowledge the loss$/],
+  [OLD_LEVELS.backup, false, /acknowledge the loss$/],
+])("a loss recorded at level %i is a problem: %s", (featureLevel, isProblem, advice) => {
   const cluster = new TestCluster().register(1).topicOn(1);
   cluster.image = { ...cluster.image, featureLevel };
   expect(findingsOf(cluster)).toEqual([]);
@@ -31,7 +32,7 @@ test("losses in all partitions give one short finding per topic, with one comman
   const cluster = new TestCluster().register(1).topicOn(1);
   cluster.do(createTopic({ name: "__consumer_offsets", topicId: "2".repeat(32), partitionCount: 50, internal: true }));
   cluster.image = mapPartitions(cluster.image, (each) =>
-    withLoss({ ...each, leaderEpoch: 1 }, { endOffset: each.partition === 41 ? 9 : 0 }, LEVELS.safeguards),
+    withLoss({ ...each, leaderEpoch: 1 }, { endOffset: each.partition === 41 ? 9 : 0 }, OLD_LEVELS.safeguards),
   );
   const commands = [{ args: ["partitions", "acknowledge-loss", "--all"] }];
   const message = expect.stringMatching(/in partitions 0 from offset 0, .*, 41 from offset 9 and 45 more$/);

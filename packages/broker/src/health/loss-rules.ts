@@ -1,13 +1,6 @@
 /** The rule for records that may have been lost. Its finding stays until an operator acknowledges the loss (ADR 51). */
 import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
-import {
-  isInternalTopic,
-  LEVELS,
-  type MetadataImage,
-  type TopicImage,
-  type UnacknowledgedLoss,
-  unacknowledgedLoss,
-} from "../metadata/index.ts";
+import { isInternalTopic, type TopicImage, type UnacknowledgedLoss, unacknowledgedLoss } from "../metadata/index.ts";
 
 /** Maximum number of partitions that a finding lists. */
 const PARTITIONS_MAX = 5;
@@ -35,10 +28,9 @@ export function hasUnacknowledgedLoss({ partitions }: TopicImage): boolean {
  *
  * @param topics All topics for which {@link hasUnacknowledgedLoss} holds.
  */
-export function describeLosses({ featureLevel }: MetadataImage, topics: readonly TopicImage[]): Finding[] {
+export function describeLosses(topics: readonly TopicImage[]): Finding[] {
   const isOnlyTopic = topics.length === 1;
   const scope = isOnlyTopic ? "the loss" : "the losses, topic by topic or all at once";
-  const effect = featureLevel < LEVELS.safeguards ? ", which finalizes the upgrade" : "";
   const isInternal = (topic: TopicImage) => Number(isInternalTopic(topic));
   return topics
     .toSorted((a, b) => isInternal(a) - isInternal(b) || (a.name < b.name ? -1 : 1))
@@ -54,7 +46,7 @@ export function describeLosses({ featureLevel }: MetadataImage, topics: readonly
         isProblem: losses.some(({ isOpen }) => isOpen),
         topic: name,
         message: `topic ${name} ${what} in ${listPartitions(losses)}`,
-        advice: `${first}. Then acknowledge ${scope}${effect}`,
+        advice: `${first}. Then acknowledge ${scope}`,
         commands: [command(...ACKNOWLEDGE, ...(isOnlyTopic ? topicArgument(name) : ["--all"]))],
       });
     });

@@ -153,7 +153,7 @@ export class NodeHealth {
       checked = 0;
       yield null;
     }
-    yield* describeLosses(image, withLosses);
+    yield* describeLosses(withLosses);
     for (const risk of risks.findings()) yield ofNode(risk, options.self);
   }
 

@@ -11,7 +11,7 @@ import { INDEX_GAP, mapPartitions } from "../metadata/index.ts";
  * gaps. A coordinator epoch is the leader epoch of a partition of an internal topic, so it is covered too.
  */
 export const LEADER_EPOCH_GAP = 100_000;
-/** Protects clusters below the feature level `safeRecovery`, whose producer ids do not follow the clock. */
+/** Protects metadata from before 0.2, whose producer ids do not follow the clock. */
 const PRODUCER_ID_GAP = 2 ** 32;
 /** The records of the schemas that were registered in the lost part may be lost too. */
 export const SCHEMA_ID_GAP = 100_000;

@@ -4,7 +4,7 @@
  * whichever data directory they return with.
  *
  * The log is replaced by a snapshot whose counters lie beyond anything the lost voters may have committed
- * (`advance-counters.ts`). A snapshot needs no new command, so this works at every feature level.
+ * (`advance-counters.ts`).
  */
 
 import {
@@ -26,7 +26,6 @@ import {
   encodeProposal,
   encodeSnapshot,
   isHeld,
-  LEVELS,
   lastStoredImage,
   raftIdOf,
   withPrecautionaryHold,
@@ -169,7 +168,6 @@ function roleChangesOf(
   image: MetadataImage,
   { excludedVoters, previousConfiguration }: RecoveryReport,
 ): SetDesiredRole[] {
-  if (image.featureLevel < LEVELS.operations) return [];
   return excludedVoters.flatMap((nodeId): SetDesiredRole[] => {
     if ((image.desiredRoles.get(nodeId)?.role ?? "voter") !== "voter") return [];
     const directoryId = directoryOf(previousConfiguration, image, nodeId) ?? "unknown";

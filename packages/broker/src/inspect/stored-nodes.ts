@@ -3,7 +3,7 @@ import type { Disk } from "@chronik/wal";
 import { hasJournalFile, type LogIdentity } from "@chronik/wal/internal";
 import { RaftLogError } from "@chronik/wal/raft";
 import { hasForgotten, recordedRaftEnd } from "../controller/index.ts";
-import { LEVELS, lastStoredImage, type MetadataImage, storedTopic } from "../metadata/index.ts";
+import { lastStoredImage, type MetadataImage, storedTopic } from "../metadata/index.ts";
 import { expectedLogs } from "../node/index.ts";
 import type { Address } from "../ports.ts";
 import { storedRaftLog } from "./stored-metadata.ts";
@@ -50,8 +50,7 @@ export function storedControllers(disk: Disk, dataDir: string): ReadonlyMap<Node
 /**
  * Returns the partitions of which a stopped node has a replica, so that they can be marked as truncated.
  *
- * @throws as {@link storedNodes} does, and RaftLogError if the log is missing, has lost its tail, or has a feature
- * level at which marks are ignored.
+ * @throws as {@link storedNodes} does, and RaftLogError if the log is missing or has lost its tail.
  */
 export function storedPartitions(
   disk: Disk,
@@ -69,9 +68,6 @@ export function storedPartitions(
   }
   const image = lastStoredImage(log);
   if (image.nodes.size === 0) return [];
-  if (image.featureLevel < LEVELS.operations) {
-    throw new RaftLogError(`its feature level ${image.featureLevel} is too low to record a loss of records`);
-  }
   return expectedLogs(image, nodeId).map((key) => {
     return { ...key, isReplicated: storedTopic(image, key.topicId)!.partitions[key.partition]!.replicas.length > 1 };
   });

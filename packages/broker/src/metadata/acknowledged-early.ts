@@ -2,9 +2,11 @@
  * Tracks topics that have ever acknowledged records before they were on disk (`flush.messages`, ADR 19). Their replicas
  * are not trusted after a crash, even if the topic is strict again, because earlier records may still be unsynced.
  */
+
 import { NO_LIMIT, TOPIC_CONFIGS } from "../config/index.ts";
-import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage, TopicImage } from "./image.ts";
+import { isMarkedByFlushMessages } from "./replay/flush-messages.ts";
+import { followsOldRule } from "./replay/old-rules.ts";
 
 /** Hidden configuration that marks such a topic. Clients can neither set nor see it. */
 export const ACKNOWLEDGED_EARLY = "acknowledged.early";
@@ -14,8 +16,8 @@ const FLUSH_MESSAGES = "flush.messages";
 type Level = Pick<MetadataImage, "featureLevel">;
 type Configs = TopicImage["configs"];
 
-export function hasAcknowledgedEarly({ featureLevel }: Level, configs: Configs): boolean {
-  return configs.has(ACKNOWLEDGED_EARLY) || (featureLevel < LEVELS.kafkaConfigs && configs.has(FLUSH_MESSAGES));
+export function hasAcknowledgedEarly(image: Level, configs: Configs): boolean {
+  return configs.has(ACKNOWLEDGED_EARLY) || isMarkedByFlushMessages(image, configs);
 }
 
 /** Whether this `flush.messages` value syncs records before acknowledging them. */
@@ -25,7 +27,7 @@ export function isStrict(flushMessages: number): boolean {
 
 /** Adds the marker to `configs` if needed. Call it whenever a topic's configurations are set. */
 export function rememberEarlyAcks(image: Level, configs: Map<string, string>, before: Configs = new Map()): void {
-  if (image.featureLevel < LEVELS.kafkaConfigs) return;
+  if (followsOldRule(image, "marksByFlushMessages")) return;
   if (hasAcknowledgedEarly(image, before) || acknowledgesEarly(configs)) configs.set(ACKNOWLEDGED_EARLY, "true");
 }
 
@@ -34,15 +36,7 @@ function acknowledgesEarly(configs: Configs): boolean {
   return parsed.ok && !isStrict(parsed.value);
 }
 
-/**
- * Below feature level `kafkaConfigs`, the presence of `flush.messages` is the marker, so it is set to 1 instead of
- * being deleted. At those levels the maximum value (Kafka's default) did not yet mean 1.
- */
-export function keepFlushMessages(before: Configs, configs: Map<string, string>): void {
-  if (before.has(FLUSH_MESSAGES) && !configs.has(FLUSH_MESSAGES)) configs.set(FLUSH_MESSAGES, "1");
-}
-
-/** Migrates the topics to the explicit marker when that level is reached. */
+/** Migrates the topics to the explicit marker when the feature level is raised. */
 export function withEarlyAcksRemembered(image: MetadataImage): MetadataImage["topics"] {
   let { topics } = image;
   for (const topic of image.topics.values()) {

@@ -43,23 +43,17 @@ import {
   writeAlterNodeConfigs,
   writeAlterTopicConfigs,
 } from "./config-change-codec.ts";
-import { levelOfConfigs } from "./config-level.ts";
 import { LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import type { MetadataImage } from "./image.ts";
-import {
-  levelOfRegisterNode,
-  readRegisterNode,
-  readSetDesiredRole,
-  writeDesiredRole,
-  writeRegisterNode,
-} from "./node-codec.ts";
+import { readRegisterNode, readSetDesiredRole, writeDesiredRole, writeRegisterNode } from "./node-codec.ts";
 import {
   readAlterReassignments,
   readCompleteReassignment,
   writeAlterReassignments,
   writeCompleteReassignment,
 } from "./reassignment-codec.ts";
+import { IMPLICIT_LEVEL } from "./replay/old-rules.ts";
 import {
   readChangeIsr,
   readOfferedReplica,
@@ -91,8 +85,8 @@ export type CommandOf<Kind extends CommandKind> = Extract<MetadataCommand, { rea
 type MessageOf<Kind extends CommandKind> = NonNullable<chronik.metadata.v1.Proposal.$Properties[Kind]>;
 
 interface CommandDefinition<Kind extends CommandKind> {
-  /** Returns the lowest feature level that supports all fields of the command. */
-  readonly level: (command: CommandOf<Kind>) => number;
+  /** Returns the lowest feature level that supports all fields of the command. Default: `LEVELS.oldest`. */
+  readonly level?: (command: CommandOf<Kind>) => number;
   readonly write: (command: CommandOf<Kind>) => MessageOf<Kind>;
   /** Throws `METADATA_CORRUPT` if the message is invalid. */
   readonly read: (message: MessageOf<Kind>) => CommandOf<Kind>;
@@ -102,43 +96,36 @@ interface CommandDefinition<Kind extends CommandKind> {
 
 const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
   registerNode: {
-    level: levelOfRegisterNode,
     write: writeRegisterNode,
     read: readRegisterNode,
     apply: (image, command, _rules, entryIndex) => applyRegisterNode(image, command, entryIndex),
   },
   fenceNode: {
-    level: () => LEVELS.first,
     write: writeNodeEpoch,
     read: (message) => ({ kind: "fenceNode", ...readNodeEpoch(message) }),
     apply: applyFenceNode,
   },
   unfenceNode: {
-    level: () => LEVELS.first,
     write: writeNodeEpoch,
     read: (message) => ({ kind: "unfenceNode", ...readNodeEpoch(message) }),
     apply: applyUnfenceNode,
   },
   unregisterNode: {
-    level: () => LEVELS.operations,
     write: writeNodeEpoch,
     read: (message) => ({ kind: "unregisterNode", ...readNodeEpoch(message) }),
     apply: applyUnregisterNode,
   },
   setDesiredRole: {
-    level: () => LEVELS.operations,
     write: writeDesiredRole,
     read: readSetDesiredRole,
     apply: applySetDesiredRole,
   },
   setDiskFull: {
-    level: () => LEVELS.accidents,
     write: (command) => ({ ...writeNodeEpoch(command), diskFull: command.diskFull }),
     read: (message) => ({ kind: "setDiskFull", ...readNodeEpoch(message), diskFull: message.diskFull ?? false }),
     apply: applySetDiskFull,
   },
   setDisksStalled: {
-    level: () => LEVELS.recovery,
     write: ({ nodes, diskStalled }) => ({ nodes: nodes.map(writeNodeEpoch), diskStalled }),
     read: ({ nodes, diskStalled }) => ({
       kind: "setDisksStalled",
@@ -148,20 +135,12 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applySetDisksStalled,
   },
   createTopic: {
-    level: ({ internal, replicationFactorMin, overRacks, configs, restore, firstLeaderEpoch, restoreGaps }) => {
-      if (restoreGaps !== undefined) return LEVELS.safeDefaults;
-      if (firstLeaderEpoch !== undefined) return LEVELS.sealedSegments;
-      if (restore !== undefined) return LEVELS.backup;
-      if (internal) return LEVELS.transactions;
-      if (replicationFactorMin !== undefined) return LEVELS.accidents;
-      return overRacks ? LEVELS.operations : levelOfConfigs(configs);
-    },
+    level: ({ restoreGaps }) => (restoreGaps === undefined ? LEVELS.oldest : LEVELS.safeDefaults),
     write: writeCreateTopic,
     read: readCreateTopic,
     apply: applyCreateTopic,
   },
   deleteTopic: {
-    level: ({ timeMs }) => (timeMs === undefined ? LEVELS.first : LEVELS.recovery),
     write: ({ topicId, timeMs }) => ({
       topicId: writeTopicId(topicId),
       ...(timeMs !== undefined && { timeMs: uint64(timeMs, "time") }),
@@ -174,13 +153,11 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyDeleteTopic,
   },
   purgeTopics: {
-    level: () => LEVELS.recovery,
     write: ({ topicIds }) => ({ topicIds: topicIds.map(writeTopicId) }),
     read: ({ topicIds }) => ({ kind: "purgeTopics", topicIds: (topicIds ?? []).map(readTopicId) }),
     apply: applyPurgeTopics,
   },
   recordOutcome: {
-    level: () => LEVELS.recovery,
     write: ({ topicIds, producerId, result }) => ({
       topicIds: topicIds.map(writeTopicId),
       producerId: uint64(producerId, "producer id"),
@@ -195,28 +172,21 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyRecordOutcome,
   },
   createPartitions: {
-    level: ({ overRacks }) => (overRacks ? LEVELS.operations : LEVELS.failedReplicas),
     write: writeCreatePartitions,
     read: readCreatePartitions,
     apply: applyCreatePartitions,
   },
   alterReassignments: {
-    level: ({ grows, rebalancesFor, reassignments }) => {
-      if (reassignments.some(({ expected }) => expected !== undefined)) return LEVELS.safeguards;
-      return rebalancesFor ? LEVELS.balancing : grows ? LEVELS.accidents : LEVELS.operations;
-    },
     write: writeAlterReassignments,
     read: readAlterReassignments,
     apply: applyAlterReassignments,
   },
   completeReassignment: {
-    level: () => LEVELS.verifiedRemovals,
     write: writeCompleteReassignment,
     read: readCompleteReassignment,
     apply: applyCompleteReassignment,
   },
   electLeaders: {
-    level: ({ unclean }) => (unclean ? LEVELS.operations : LEVELS.failedReplicas),
     write: ({ partitions, unclean }) => ({ partitions: writeTopicPartitions(partitions), ...(unclean && { unclean }) }),
     read: ({ partitions, unclean }) => ({
       kind: "electLeaders",
@@ -226,19 +196,16 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyElectLeaders,
   },
   changeIsr: {
-    level: () => LEVELS.first,
     write: writeChangeIsr,
     read: (message) => ({ kind: "changeIsr", ...readChangeIsr(message) }),
     apply: applyChangeIsr,
   },
   changeIsrs: {
-    level: () => LEVELS.operations,
     write: ({ changes }) => ({ changes: changes.map(writeChangeIsr) }),
     read: ({ changes }) => ({ kind: "changeIsrs", changes: (changes ?? []).map(readChangeIsr) }),
     apply: applyChangeIsrs,
   },
   failReplicas: {
-    level: () => LEVELS.failedReplicas,
     write: (command) => ({ ...writeNodeEpoch(command), failed: writeTopicPartitions(command.failed) }),
     read: ({ failed, ...node }) => ({
       kind: "failReplicas",
@@ -248,13 +215,11 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyFailReplicas,
   },
   repairReplica: {
-    level: () => LEVELS.balancing,
     write: writeRepairReplica,
     read: readRepairReplica,
     apply: applyRepairReplica,
   },
   offerReplicas: {
-    level: () => LEVELS.operations,
     write: (command) => ({ ...writeNodeEpoch(command), replicas: command.replicas.map(writeOfferedReplica) }),
     read: ({ replicas, ...node }) => ({
       kind: "offerReplicas",
@@ -264,37 +229,31 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyOfferReplicas,
   },
   alterTopicConfigs: {
-    level: ({ inherited }) => (inherited === undefined ? LEVELS.operations : LEVELS.safeOperations),
     write: writeAlterTopicConfigs,
     read: readAlterTopicConfigs,
     apply: applyAlterTopicConfigs,
   },
   alterNodeConfigs: {
-    level: () => LEVELS.nodeConfigs,
     write: writeAlterNodeConfigs,
     read: readAlterNodeConfigs,
     apply: applyAlterNodeConfigs,
   },
   alterGroupConfigs: {
-    level: ({ keepsValues }) => (keepsValues ? LEVELS.recovery : LEVELS.mixedGroups),
     write: writeAlterGroupConfigs,
     read: readAlterGroupConfigs,
     apply: applyAlterGroupConfigs,
   },
   alterClientMetrics: {
-    level: () => LEVELS.recovery,
     write: writeAlterClientMetrics,
     read: readAlterClientMetrics,
     apply: applyAlterClientMetrics,
   },
   alterAccess: {
-    level: () => LEVELS.access,
     write: ({ changes }) => ({ entries: changes.map(writeAccessChange) }),
     read: ({ entries }) => ({ kind: "alterAccess", changes: (entries ?? []).map(readAccessChange) }),
     apply: applyAlterAccess,
   },
   allocateProducerIds: {
-    level: ({ minProducerId }) => (minProducerId === undefined ? LEVELS.first : LEVELS.safeRecovery),
     write: ({ count, minProducerId }) => ({
       count: uint32(count, "count"),
       ...(minProducerId !== undefined && { minProducerId: uint64(minProducerId, "minimum producer id") }),
@@ -307,7 +266,6 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyAllocateProducerIds,
   },
   recordSchemaId: {
-    level: () => LEVELS.schemaIds,
     write: ({ history, highestId }) => ({ history, highestId: uint32(highestId, "schema id") }),
     read: ({ history, highestId }) => ({
       kind: "recordSchemaId",
@@ -317,13 +275,11 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyRecordSchemaId,
   },
   sealRecords: {
-    level: ({ gapOffset }) => (gapOffset === undefined ? LEVELS.sealedSegments : LEVELS.recovery),
     write: writeSealRecords,
     read: readSealRecords,
     apply: applySealRecords,
   },
   recordBackup: {
-    level: ({ isFull }) => (isFull ? LEVELS.sealedSegments : LEVELS.backup),
     write: ({ previous, head, isFull }) => ({ previous, head, ...(isFull && { isFull }) }),
     read: ({ previous, head, isFull }) => ({
       kind: "recordBackup",
@@ -334,7 +290,6 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyRecordBackup,
   },
   setBackupNote: {
-    level: () => LEVELS.recovery,
     write: ({ name, previous, value }) => ({ name, previous, value }),
     read: ({ name, previous, value }) => ({
       kind: "setBackupNote",
@@ -345,13 +300,11 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applySetBackupNote,
   },
   finishRestore: {
-    level: () => LEVELS.backup,
     write: ({ topicId }) => ({ topicId: writeTopicId(topicId) }),
     read: ({ topicId }) => ({ kind: "finishRestore", topicId: readTopicId(topicId) }),
     apply: applyFinishRestore,
   },
   advanceTieredStart: {
-    level: () => LEVELS.backup,
     write: ({ topicId, partition, leaderEpoch, offset }) => ({
       topicId: writeTopicId(topicId),
       partition: uint32(partition, "partition"),
@@ -368,7 +321,6 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyAdvanceTieredStart,
   },
   acknowledgeLosses: {
-    level: () => LEVELS.safeguards,
     write: ({ losses }) => ({
       losses: losses.map(({ topicId, partition, leaderEpoch }) => ({
         topicId: writeTopicId(topicId),
@@ -391,7 +343,7 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     write: ({ level }) => ({ level: uint32(level, "feature level") }),
     read: (message) => {
       const level = message.level ?? 0;
-      if (level < LEVELS.operations) throw corrupt(`the invalid feature level ${level}`);
+      if (level <= IMPLICIT_LEVEL) throw corrupt(`the invalid feature level ${level}`);
       return { kind: "setFeatureLevel", level };
     },
     apply: applySetFeatureLevel,
@@ -405,5 +357,5 @@ export function definitionOf<Kind extends CommandKind>(kind: Kind): CommandDefin
 
 /** Returns the lowest feature level that supports all fields of the command. */
 export function levelOf(command: MetadataCommand): number {
-  return definitionOf(command.kind).level(command);
+  return definitionOf(command.kind).level?.(command) ?? LEVELS.oldest;
 }

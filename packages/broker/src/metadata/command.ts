@@ -59,30 +59,28 @@ export interface RegisterNode {
   /** The replicas that were unusable at startup. Replaces the node's previous failed marks. */
   readonly failed: readonly TopicPartitions[];
   /**
-   * After a crash, the replicas of topics with `flush.messages`, which may lack acknowledged records. Absent below
-   * feature level 3, which has no such topics.
+   * After a crash, the replicas of topics with `flush.messages`, which may lack acknowledged records.
    */
   readonly unsynced?: readonly UnsyncedReplica[];
   /**
    * The previous incarnation if it shut down cleanly, otherwise null. If it differs from the registered one, that one
-   * crashed. Absent below feature level 5.
+   * crashed. Absent in the logs of the first releases.
    */
   readonly stoppedIncarnation?: string | null;
   /** See `NodeRegistration.directoryStarts`. */
   readonly directoryStarts?: number;
   /**
    * Ids that the data directory had before it lost part of the metadata log; its partition logs are intact. Absent if
-   * there are none, and below feature level 5.
+   * there are none.
    */
   readonly earlierDirectoryIds?: readonly string[];
   /** See `NodeRegistration.minInsyncReplicas`. */
   readonly minInsyncReplicas?: number;
   /**
-   * The address at which other nodes reach this one. Requires feature level 3; a running process re-registers to add
-   * it.
+   * The address at which other nodes reach this one. Absent in the logs of the first releases.
    */
   readonly controller?: Address;
-  /** See `NodeRegistration.machine`. Requires feature level `machines`. */
+  /** See `NodeRegistration.machine`. */
   readonly machine?: NodeId;
 }
 
@@ -125,18 +123,17 @@ export interface CreateTopic {
   readonly placementSeed: number;
   /**
    * With fewer nodes than `replicationFactor`, the topic starts with one replica per node, but at least this many, and
-   * gains the rest as nodes join. If absent, all replicas are required. Requires feature level `accidents`.
+   * gains the rest as nodes join. If absent, all replicas are required.
    */
   readonly replicationFactorMin?: number;
   /** Spreads each partition's replicas over racks. If absent, racks are ignored. */
   readonly overRacks?: true;
-  /** Marks a topic that a coordinator creates for itself. Requires feature level `transactions`. */
+  /** Marks a topic that a coordinator creates for itself. */
   readonly internal?: true;
-  /** See `TopicImage.restore`. Requires feature level `backup`. */
+  /** See `TopicImage.restore`. */
   readonly restore?: string;
   /**
-   * Lets a restored topic serve batches with the original's epochs, which clients compare with the leader's. Requires
-   * feature level `sealedSegments`. Default: 0.
+   * Lets a restored topic serve batches with the original's epochs, which clients compare with the leader's. Default: 0.
    */
   readonly firstLeaderEpoch?: number;
   /** By partition, see `PartitionImage.restoreGaps`. Requires feature level `safeDefaults`. */
@@ -149,7 +146,7 @@ export interface CreateTopic {
 export interface DeleteTopic {
   readonly kind: "deleteTopic";
   readonly topicId: TopicId;
-  /** The time of the deletion, if the replicas are to be kept for the backup. Requires feature level `recovery`. */
+  /** The time of the deletion, if the replicas are to be kept for the backup. */
   readonly timeMs?: number;
 }
 
@@ -257,7 +254,7 @@ export interface AlterNodeConfigs {
 export interface AlterGroupConfigs extends Pick<AlterNodeConfigs, "replace" | "changes"> {
   readonly kind: "alterGroupConfigs";
   readonly groupId: string;
-  /** Skips a `set` of a configuration that has a value. Requires feature level `recovery`. */
+  /** Skips a `set` of a configuration that has a value. */
   readonly keepsValues?: true;
 }
 
@@ -352,12 +349,12 @@ export interface AlterReassignments {
   readonly keepsReplicationFactor: boolean;
   /**
    * Marks automatic growth of a partition that was created with too few nodes. Applies only if the replicas have not
-   * changed in the meantime. Requires feature level `accidents`.
+   * changed in the meantime.
    */
   readonly grows?: true;
   /**
    * Marks a step of the automatic rebalance for these joined nodes, and applies only while that is pending. A step
-   * without reassignments completes it. Never empty. Requires feature level `balancing`.
+   * without reassignments completes it. Never empty.
    */
   readonly rebalancesFor?: readonly NodeId[];
 }
@@ -369,7 +366,7 @@ export interface Reassignment {
    * The target replicas, preferred leader first. Null cancels the ongoing reassignment and drops the replicas it added.
    */
   readonly target: readonly NodeId[] | null;
-  /** The change applies only while this move is in progress. Requires feature level `safeguards`. */
+  /** The change applies only while this move is in progress. */
   readonly expected?: Move;
 }
 
@@ -403,7 +400,7 @@ export interface RecordBackup {
   /** Applies only if this is the current head; empty for none. */
   readonly previous: string;
   readonly head: string;
-  /** Whether the point has replaced the sealed records that are not tiered. Requires feature level `sealedSegments`. */
+  /** Whether the point has replaced the sealed records that are not tiered. */
   readonly isFull?: true;
 }
 
@@ -428,7 +425,7 @@ export interface SealRecords {
   readonly sealed: SealedRecords;
   /** Sets the start of a partition that is being restored. */
   readonly tieredStartOffset?: number;
-  /** The first offset whose record the change gives up as lost. Requires feature level `recovery`. */
+  /** The first offset whose record the change gives up as lost. */
   readonly gapOffset?: number;
 }
 
@@ -462,7 +459,7 @@ export interface FinishRestore {
 export interface AllocateProducerIds {
   readonly kind: "allocateProducerIds";
   readonly count: number;
-  /** The block starts at this id or later (`producer-id-floor.ts`). Requires the feature level `safeRecovery`. */
+  /** The block starts at this id or later (`producer-id-floor.ts`). */
   readonly minProducerId?: number;
 }
 

@@ -6,20 +6,17 @@
  * retention: the topics that are protected by default have built-in values (`internal-topics.ts`), and any other topic
  * gets a copy of the defaults when its protection is enabled.
  *
- * From feature level `safeOperations` on, the checks run when a command is applied, where they cannot race with a
- * change of the protection. Older nodes would apply the command regardless, so below that level the proposer runs them.
+ * The checks run when a command is applied, where they cannot race with a change of the protection.
  */
 
 import { errorCodes } from "@chronik/kafka-protocol";
 import { DELETION_PROTECTION, howToUnprotect } from "@chronik/kafka-protocol/internal";
 import { ownTopicConfig, type TopicConfig } from "../config/index.ts";
 import type { CommandResult, CreateTopic } from "./command.ts";
-import { LEVELS } from "./feature-level.ts";
-import type { MetadataImage, TopicImage } from "./image.ts";
+import type { TopicImage } from "./image.ts";
 import { builtInRetention, isInternalTopic, isProtectedByDefault } from "./internal-topics.ts";
 
 type Topic = Pick<TopicImage, "name" | "internal" | "configs">;
-type Level = Pick<MetadataImage, "featureLevel">;
 type Configs = TopicImage["configs"];
 type ConfigList = CreateTopic["configs"];
 
@@ -27,18 +24,13 @@ export function isProtected(topic: Topic): boolean {
   return ownTopicConfig(DELETION_PROTECTION, topic.configs) ?? isProtectedByDefault(topic);
 }
 
-/** Whether applying a command enforces the protection. If not, the proposer must. */
-export function isEnforcedByLog({ featureLevel }: Level): boolean {
-  return featureLevel >= LEVELS.safeOperations;
-}
-
 /** Returns the error for deleting a topic or adding partitions to it, or null if the topic is not protected. */
-export function checkProtection(image: Level, topic: Topic, action: "delete" | "grow"): CommandResult | null {
+export function checkProtection(topic: Topic, action: "delete" | "grow"): CommandResult | null {
   if (!isProtected(topic)) return null;
   const what = action === "delete" ? "it cannot be deleted" : "its partition count cannot be changed";
   // Clients already know this code for the topics of the coordinators.
   const error = isInternalTopic(topic) ? errorCodes.INVALID_REQUEST : errorCodes.POLICY_VIOLATION;
-  return { error, message: explain(image, topic, what) };
+  return { error, message: explain(topic, what) };
 }
 
 /**
@@ -47,12 +39,7 @@ export function checkProtection(image: Level, topic: Topic, action: "delete" | "
  *
  * @param inherited The result of {@link inheritedRetention} on the proposer.
  */
-export function checkRetention(
-  image: Level,
-  topic: Topic,
-  after: Configs,
-  inherited: ConfigList,
-): CommandResult | null {
+export function checkRetention(topic: Topic, after: Configs, inherited: ConfigList): CommandResult | null {
   if (!isProtected(topic)) return null;
   const builtIn = builtInRetention(topic);
   const defaults = new Map([...inherited.map(({ name, value }) => [name, value] as const), ...builtIn]);
@@ -60,7 +47,7 @@ export function checkRetention(
   const wanted = new Map([...defaults, ...after]);
   const reject = (name: string): CommandResult => {
     const setting = after.has(name) ? `${name}=${after.get(name)}` : `the default of ${name}`;
-    return { error: errorCodes.POLICY_VIOLATION, message: explain(image, topic, `${setting} could delete records`) };
+    return { error: errorCodes.POLICY_VIOLATION, message: explain(topic, `${setting} could delete records`) };
   };
   const policies = ownTopicConfig("cleanup.policy", present);
   // The owners of these topics expect compaction.
@@ -93,8 +80,7 @@ function limitOf(value: number): number {
   return value < 0 ? Number.POSITIVE_INFINITY : value;
 }
 
-function explain(image: Level, topic: Topic, consequence: string): string {
+function explain(topic: Topic, consequence: string): string {
   const state = isProtectedByDefault(topic) ? "is internal and protected" : "is protected";
-  const first = isEnforcedByLog(image) ? "first" : "finalize the upgrade (chronik features finalize) and then";
-  return `${topic.name} ${state}, and ${consequence}; ${howToUnprotect(topic.name, first)}`;
+  return `${topic.name} ${state}, and ${consequence}; ${howToUnprotect(topic.name)}`;
 }

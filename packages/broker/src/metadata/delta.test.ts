@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { hasSameLeadership, imageDelta, mayHideRemoval } from "./delta.ts";
-import { LEVELS } from "./feature-level.ts";
 import { EMPTY_IMAGE } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 import { createTopic, TestCluster, TOPIC_ID } from "./testing/cluster.ts";
+import { OLD_LEVELS } from "./testing/old-levels.ts";
 
 const NOTHING = {
   topicsCreated: [],
@@ -114,7 +114,7 @@ describe("hasSameLeadership", () => {
   const twoBumps = (cluster: TestCluster) => [cluster.fail(3), cluster.reassign(1, 2)];
 
   it("is true after any number of epochs under one leader", () => {
-    expect(afterChanges(LEVELS.safeOperations, twoBumps)).toBe(true);
+    expect(afterChanges(OLD_LEVELS.safeOperations, twoBumps)).toBe(true);
   });
 
   it("is false if another node has led in between", () => {
@@ -126,11 +126,11 @@ describe("hasSameLeadership", () => {
       cluster.fence(2);
       cluster.reassign(1, 2);
     };
-    expect(afterChanges(LEVELS.safeOperations, leadAgain)).toBe(false);
+    expect(afterChanges(OLD_LEVELS.safeOperations, leadAgain)).toBe(false);
   });
 
   it("is true only for consecutive epochs below the feature level", () => {
-    expect(afterChanges(LEVELS.shareGroups, (cluster) => cluster.fail(3))).toBe(true);
-    expect(afterChanges(LEVELS.shareGroups, twoBumps)).toBe(false);
+    expect(afterChanges(OLD_LEVELS.shareGroups, (cluster) => cluster.fail(3))).toBe(true);
+    expect(afterChanges(OLD_LEVELS.shareGroups, twoBumps)).toBe(false);
   });
 });

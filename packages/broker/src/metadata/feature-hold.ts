@@ -1,14 +1,11 @@
 /**
- * The operator's hold on the feature level (ADR 27). It is a cluster-wide dynamic configuration, because older releases
- * store one with an unknown name in their log and snapshots. It can therefore be set before an upgrade, and it survives
- * a rollback.
- *
- * Those releases neither validate nor describe the value, so any value holds the level.
+ * The operator's hold on the feature level (ADR 27). It is a cluster-wide dynamic configuration, so it can be set before
+ * an upgrade, and it survives a rollback. Any value holds the level, because earlier releases stored one unvalidated.
  */
 import { FEATURE_LEVEL_HOLD } from "../config/index.ts";
 import { withNodeConfigs } from "./apply/alter-node-configs.ts";
 import type { ConfigChange } from "./command.ts";
-import { FEATURE_LEVEL, LEVELS } from "./feature-level.ts";
+import { FEATURE_LEVEL } from "./feature-level.ts";
 import { ALL_NODES, type MetadataImage } from "./image.ts";
 
 /** The change of the cluster-wide configuration that sets the hold. */
@@ -23,7 +20,7 @@ export function isHeld({ nodeConfigs }: Pick<MetadataImage, "nodeConfigs">): boo
  * set a hold, and raising the level cannot be undone.
  */
 export function withPrecautionaryHold(image: MetadataImage): MetadataImage {
-  if (image.featureLevel < LEVELS.nodeConfigs || image.featureLevel >= FEATURE_LEVEL) return image;
+  if (image.featureLevel >= FEATURE_LEVEL) return image;
   const configs = new Map(image.nodeConfigs.get(ALL_NODES)).set(HOLD.name, HOLD.value);
   return { ...image, nodeConfigs: withNodeConfigs(image, ALL_NODES, configs) };
 }

@@ -2,8 +2,8 @@ import type { NodeId } from "@chronik/raft-core";
 import type { Address } from "../ports.ts";
 import { type AccessImage, NO_ACCESS } from "./access.ts";
 import { TOPIC_NAME_LENGTH_MAX } from "./apply/topic-name.ts";
-import { IMPLICIT_LEVEL } from "./feature-level.ts";
 import { PersistentMap } from "./persistent-map.ts";
+import { IMPLICIT_LEVEL } from "./replay/old-rules.ts";
 
 /** 16 bytes as 32 lower-case hexadecimal digits. */
 export type TopicId = string;
@@ -36,8 +36,8 @@ export interface MetadataImage {
   /** The feature level that all nodes support and the log may use (see `feature-level.ts`). Never decreases. */
   readonly featureLevel: number;
   /**
-   * The cluster instance id, which distinguishes clusters that were bootstrapped with the same cluster id. Absent below
-   * feature level 5 and before the first registration; never changes.
+   * The cluster instance id, which distinguishes clusters that were bootstrapped with the same cluster id. Absent
+   * before the first registration; never changes.
    */
   readonly clusterInstanceId?: string;
   /** Desired quorum roles, for the nodes that have one. */
@@ -112,11 +112,11 @@ export interface NodeRegistration {
    * {@link PartitionImage.elr}; partitions that they lead have no ELR.
    */
   readonly minInsyncReplicas?: number;
-  /** The address at which other nodes reach it. Absent below feature level 3. */
+  /** The address at which other nodes reach it. Absent if the first release registered it. */
   readonly controller?: Address;
   /**
    * Number of times the data directory had been opened. A later process with no higher count runs on an older copy.
-   * Absent below feature level 5.
+   * Absent if the first release registered it.
    */
   readonly directoryStarts?: number;
   /**
@@ -144,8 +144,8 @@ export interface TopicImage {
   /** The topic's own overrides, by Kafka name. */
   readonly configs: ReadonlyMap<string, string>;
   /**
-   * Marks a topic created by a coordinator, from feature level 9 on. Before that, clients could create topics with
-   * names that coordinators now use.
+   * Marks a topic created by a coordinator. In the first releases, clients could create topics with names
+   * that coordinators now use.
    */
   readonly internal?: true;
   /** Present while the backup service fills the topic, which clients cannot use until then. Describes the source. */
@@ -177,8 +177,7 @@ export interface PartitionImage {
   /** Incremented on every leader change, including to no leader and to the same node. */
   readonly leaderEpoch: number;
   /**
-   * The first epoch of the leader's uninterrupted leadership. Absent unless the epoch has been bumped under this leader
-   * since feature level `safeOperations`.
+   * The first epoch of the leader's uninterrupted leadership. Absent unless the epoch has been bumped under this leader.
    */
   readonly leaderSinceEpoch?: number;
   /** Incremented on every change to the partition; the version for compare-and-set (KIP-497). */
@@ -210,15 +209,15 @@ export interface PartitionImage {
   /** Unclean election state; absent if none is pending and none was ever held. */
   readonly unclean?: UncleanElections;
   /**
-   * Where the log has lost committed records, with increasing epochs and offsets. Absent if that has not happened since
-   * feature level `safeOperations`. See `log-losses.ts`.
+   * Where the log has lost committed records, with increasing epochs and offsets. Absent if that has not happened, or
+   * only before 0.3. See `log-losses.ts`.
    */
   readonly losses?: readonly LogLoss[];
-  /** Absent if no loss has been recorded or acknowledged since feature level `safeguards`. */
+  /** Absent if no loss has been recorded or acknowledged since 0.4. */
   readonly lossReview?: LossReview;
   /**
    * The replica count to grow to once there are enough nodes (`controller/duties/replica-growth.ts`): the default at
-   * creation, or the size of the last manual reassignment. Absent if neither happened since feature level `accidents`.
+   * creation, or the size of the last manual reassignment. Absent if it has neither.
    */
   readonly replicasWanted?: number;
   /** The first offset of a tiered partition, once its logs may start later. See `tiered-storage.ts`. */
@@ -289,7 +288,7 @@ export interface LogLoss {
 export interface LossReview {
   /** The leader epoch of the last acknowledged loss, or −1. Earlier losses are acknowledged too. */
   readonly acknowledgedEpoch: number;
-  /** Whether a later loss has been recorded since feature level `safeguards`. */
+  /** Whether a later loss has been recorded since 0.4. */
   readonly isOpen: boolean;
   /**
    * Present until the gaps that a repair has recorded in the tiered records are acknowledged. `leaderEpoch` identifies

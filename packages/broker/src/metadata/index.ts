@@ -3,7 +3,6 @@
 export type { AccessChange } from "./access.ts";
 export { hasAcknowledgedEarly, isStrict } from "./acknowledged-early.ts";
 export { sharingWouldStopWrites } from "./apply/agree-on-settings.ts";
-export { validateExpectedMove } from "./apply/alter-reassignments.ts";
 export { applyCommand } from "./apply/apply-command.ts";
 export { PARTITION_COUNT_MAX } from "./apply/assignments.ts";
 export { isSameConfigs } from "./apply/change-config.ts";
@@ -66,7 +65,7 @@ export {
   type TopicPartitions,
   type UnsyncedReplica,
 } from "./command.ts";
-export { levelOfConfigs, levelOfGroupConfig, levelOfNodeConfig } from "./config-level.ts";
+export { levelOfConfig } from "./config-level.ts";
 export { isCordoned } from "./cordoned-nodes.ts";
 export { credentialsOf } from "./credentials.ts";
 export {
@@ -91,15 +90,12 @@ export {
   withStoredTopics,
 } from "./deleted-topics.ts";
 export {
-  checkProtection,
-  checkRetention,
   inheritedRetention,
-  isEnforcedByLog,
   isProtected,
 } from "./deletion-protection.ts";
 export { hasSameLeadership, type ImageDelta, imageDelta, mayHideRemoval } from "./delta.ts";
 export { HOLD, isHeld, withPrecautionaryHold } from "./feature-hold.ts";
-export { FEATURE_LEVEL, IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
+export { FEATURE_LEVEL, LEVELS, PREVIOUS_RELEASE } from "./feature-level.ts";
 export {
   ALL_NODES,
   type DesiredRole,
@@ -118,7 +114,6 @@ export {
 } from "./image.ts";
 export {
   builtInRetention,
-  canBeCreated,
   type InternalTopicOptions,
   isCoordinatorTopic,
   isInternalTopic,
@@ -132,7 +127,7 @@ export {
   TRANSACTIONS_TOPIC,
   topicDefaults,
 } from "./internal-topics.ts";
-export { KAFKA_FEATURES, LEVEL_FEATURE, TRANSACTION_VERSION } from "./kafka-features.ts";
+export { KAFKA_FEATURES, LEVEL_FEATURE } from "./kafka-features.ts";
 export { LimitedLog } from "./limited-log.ts";
 export { type AutoRebalanceConfig, LiveConfig } from "./live-config.ts";
 export { logIgnoredConfigs } from "./log-ignored-configs.ts";

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
 import { partitionConfig } from "../partitions/replica/partition-config.ts";
-import { LEVELS } from "./feature-level.ts";
-import { canBeCreated, shownTopicConfigs, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
+import { shownTopicConfigs, TRANSACTIONS_TOPIC } from "./internal-topics.ts";
 import { createTopic, TestCluster } from "./testing/cluster.ts";
 
 const options = {
@@ -35,10 +34,5 @@ describe("__transaction_state", () => {
     expect(config).toMatchObject({ segmentBytes: STANDARD_TOPIC_CONFIG.segmentBytes, compaction: null });
     expect(config.retention).not.toBeNull();
     expect(shownTopicConfigs(topicOf({}), options)).toEqual(new Map());
-  });
-
-  it("can be created once all nodes support it", () => {
-    expect(canBeCreated(TRANSACTIONS_TOPIC, { featureLevel: LEVELS.kafkaConfigs })).toBe(false);
-    expect(canBeCreated(TRANSACTIONS_TOPIC, { featureLevel: LEVELS.transactions })).toBe(true);
   });
 });

@@ -1,7 +1,6 @@
 import type { BrokerOptions, TopicConfig } from "../config/index.ts";
 import { shareGroupOptions } from "../config/index.ts";
-import { LEVELS } from "./feature-level.ts";
-import type { MetadataImage, TopicImage } from "./image.ts";
+import type { TopicImage } from "./image.ts";
 
 /** The topic that holds committed offsets and group metadata. */
 export const OFFSETS_TOPIC = "__consumer_offsets";
@@ -18,12 +17,7 @@ export const METADATA_TOPIC = "__cluster_metadata";
 /** The topic of the schema registry. Not internal: an external registry may own it, and clients may mirror it. */
 export const SCHEMAS_TOPIC = "_schemas";
 
-/** The feature level from which each internal topic can be created. */
-const CREATION_LEVELS: ReadonlyMap<string, number> = new Map([
-  [OFFSETS_TOPIC, 0],
-  [TRANSACTIONS_TOPIC, LEVELS.transactions],
-  [SHARE_STATE_TOPIC, LEVELS.shareGroups],
-]);
+const COORDINATOR_TOPICS: ReadonlySet<string> = new Set([OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC]);
 
 /** Kafka's default of `max.message.bytes`. A snapshot of a share partition must fit, whatever the node's default is. */
 const SHARE_STATE_BATCH_BYTES = 1_048_588;
@@ -43,7 +37,7 @@ export function isInternalTopic({ name, internal }: Topic): boolean {
  * topic that had the name before it was reserved can still be read and deleted, and keeps its own retention.
  */
 export function isCoordinatorTopic(name: string): boolean {
-  return CREATION_LEVELS.has(name);
+  return COORDINATOR_TOPICS.has(name);
 }
 
 /** Whether the topic holds the state of a coordinator or of a schema registry. */
@@ -56,11 +50,6 @@ export function builtInRetention(topic: Topic): ReadonlyMap<string, string> {
   if (!isProtectedByDefault(topic)) return new Map();
   const configs = new Map(Object.entries({ "retention.ms": "-1", "retention.bytes": "-1" }));
   return isInternalTopic(topic) ? configs.set("cleanup.policy", isPrunedTopic(topic) ? "delete" : "compact") : configs;
-}
-
-/** Whether the feature level allows creating this internal topic. */
-export function canBeCreated(name: string, { featureLevel }: Pick<MetadataImage, "featureLevel">): boolean {
-  return featureLevel >= (CREATION_LEVELS.get(name) ?? Number.POSITIVE_INFINITY);
 }
 
 /** Whether the topic's coordinator deletes the superseded records itself. Compaction would lose some that it needs. */

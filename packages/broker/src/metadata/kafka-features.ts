@@ -1,4 +1,4 @@
-import { FEATURE_LEVEL, IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
+import { FEATURE_LEVEL, LEVELS } from "./feature-level.ts";
 
 /**
  * A Kafka feature (KIP-584), as reported to clients and tools. Each is derived solely from the cluster's feature level
@@ -9,25 +9,25 @@ export interface KafkaFeature {
   /** The range of versions that this node supports. */
   readonly minVersion: number;
   readonly maxVersion: number;
-  /** The finalized version at a feature level; 0 if the feature is disabled. */
+  /** The finalized version at a feature level. */
   finalizedAt(featureLevel: number): number;
   /** Tells an operator why the feature cannot be downgraded. */
   readonly whyItStays: string;
 }
 
 /** From version 2 on, each transaction has its own producer epoch (KIP-890). */
-export const TRANSACTION_VERSION: KafkaFeature = {
+const TRANSACTION_VERSION: KafkaFeature = {
   name: "transaction.version",
   minVersion: 0,
   maxVersion: 2,
-  finalizedAt: (featureLevel) => (featureLevel >= LEVELS.transactions ? 2 : 0),
+  finalizedAt: () => 2,
   whyItStays: "clients that support only an older version are still served",
 };
 
 /** The feature level itself, in the role that `metadata.version` has in Kafka. */
 export const LEVEL_FEATURE: KafkaFeature = {
   name: "chronik.feature.level",
-  minVersion: IMPLICIT_LEVEL,
+  minVersion: LEVELS.oldest,
   maxVersion: FEATURE_LEVEL,
   finalizedAt: (featureLevel) => featureLevel,
   whyItStays: "the nodes may already have written data that older versions cannot read",
@@ -44,21 +44,21 @@ export const KAFKA_FEATURES: readonly KafkaFeature[] = [
     name: "eligible.leader.replicas.version",
     minVersion: 0,
     maxVersion: 1,
-    finalizedAt: (featureLevel) => (featureLevel >= LEVELS.operations ? 1 : 0),
+    finalizedAt: () => 1,
     whyItStays: "without it, partitions would stay offline although a complete replica is available",
   },
   {
     name: "group.version",
     minVersion: 0,
     maxVersion: 1,
-    finalizedAt: (featureLevel) => (featureLevel >= LEVELS.consumerGroups ? 1 : 0),
+    finalizedAt: () => 1,
     whyItStays: "groups that use the classic protocol are still served",
   },
   {
     name: "share.version",
     minVersion: 0,
     maxVersion: 2,
-    finalizedAt: (featureLevel) => (featureLevel >= LEVELS.shareGroups ? 2 : 0),
+    finalizedAt: () => 2,
     whyItStays: "share groups cost nothing until a client uses one, and ACLs can restrict them",
   },
   TRANSACTION_VERSION,

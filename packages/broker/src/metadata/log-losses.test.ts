@@ -1,14 +1,14 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { LEVELS } from "./feature-level.ts";
 import type { PartitionImage } from "./image.ts";
 import { epochLimit, firstLostOffset, LOSSES_MAX, lastLossEpoch, withLoss } from "./log-losses.ts";
+import { OLD_LEVELS } from "./testing/old-levels.ts";
 
 const INTACT: PartitionImage = { partition: 0, replicas: [1], isr: [1], leader: 1, leaderEpoch: 0, partitionEpoch: 0 };
 
 /** Elects a leader with this log, two epochs later. */
 function elect(partition: PartitionImage, log: Parameters<typeof withLoss>[1]): PartitionImage {
-  return withLoss({ ...partition, leaderEpoch: partition.leaderEpoch + 2 }, log, LEVELS.safeOperations);
+  return withLoss({ ...partition, leaderEpoch: partition.leaderEpoch + 2 }, log, OLD_LEVELS.safeOperations);
 }
 
 function afterLosses(endOffsets: readonly number[]): PartitionImage {
@@ -38,7 +38,7 @@ test.each([
 });
 
 test("an epoch's limit covers the records that have come back, until they are lost again", () => {
-  const back = withLoss({ ...afterLosses([10]), leaderEpoch: 4 }, { lastEpoch: 0, endOffset: 30 }, LEVELS.backup);
+  const back = withLoss({ ...afterLosses([10]), leaderEpoch: 4 }, { lastEpoch: 0, endOffset: 30 }, OLD_LEVELS.backup);
   expect([firstLostOffset(back, 0), ...[0, 2, 4].map((epoch) => epochLimit(back, epoch))]).toEqual([
     10,
     30,
@@ -58,5 +58,5 @@ test("a full history merges its closest losses, and rewinds no position less far
 });
 
 test("no history is kept while an older node could not read it", () => {
-  expect(withLoss(INTACT, { endOffset: 5 }, LEVELS.shareGroups)).not.toHaveProperty("losses");
+  expect(withLoss(INTACT, { endOffset: 5 }, OLD_LEVELS.shareGroups)).not.toHaveProperty("losses");
 });

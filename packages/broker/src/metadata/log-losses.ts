@@ -2,8 +2,9 @@
  * The history of a partition's lost records (ADR 51). New records reuse the lost offsets, so a position in the log is
  * meaningful only together with the leader epoch in which it was taken.
  */
-import { LEVELS } from "./feature-level.ts";
+
 import type { LogLoss, PartitionImage, ReplicaOffer } from "./image.ts";
+import { followsOldRule } from "./replay/old-rules.ts";
 import { tieredEndOffset, withOnlyTieredSegments } from "./sealed-records.ts";
 
 type Losses = Pick<PartitionImage, "losses">;
@@ -48,17 +49,17 @@ export function withLoss(
   const keptOffset = tieredEndOffset(partition);
   const log = { endOffset: Math.max(offer.endOffset, keptOffset) };
   const unclean = { requested: false, offers: [], last: { leaderEpoch, endOffset: log.endOffset } };
-  if (featureLevel < LEVELS.safeOperations) return { ...partition, unclean };
+  if (followsOldRule({ featureLevel }, "forgetsLosses")) return { ...partition, unclean };
   // A replica that missed a loss brings the lost records back, in place of those that were written since.
   const sharedOffset = lastEpoch < 0 ? log.endOffset : Math.max(firstLostOffset(partition, lastEpoch), keptOffset);
   const endOffset = Math.min(log.endOffset, sharedOffset);
   const earlier = losses.filter((loss) => loss.endOffset < endOffset);
   // New records reuse the lost offsets, and must not count as deleted.
   const start = (partition.tieredStartOffset ?? 0) > endOffset && { tieredStartOffset: endOffset };
-  const hasReturned = endOffset < log.endOffset && featureLevel >= LEVELS.backup;
+  const hasReturned = endOffset < log.endOffset && !followsOldRule({ featureLevel }, "forgetsReturnedRecords");
   const loss = { leaderEpoch, endOffset, ...(hasReturned && { returned: { lastEpoch, endOffset: log.endOffset } }) };
   const lossReview = { acknowledgedEpoch: -1, ...partition.lossReview, isOpen: true };
-  const review = featureLevel >= LEVELS.safeguards && { lossReview };
+  const review = !followsOldRule({ featureLevel }, "closesLosses") && { lossReview };
   // Nor may they count as skipped.
   const restoreGaps = partition.restoreGaps?.map((gap) => ({
     ...gap,
@@ -82,7 +83,7 @@ export interface UnacknowledgedLoss {
   readonly leaderEpoch: number;
   /** The lowest offset that any of them may have lost. */
   readonly firstOffset: number;
-  /** False if all of them were recorded below feature level `safeguards`. */
+  /** False if all of them were recorded under the old rule `closesLosses`. */
   readonly isOpen: boolean;
   /** Set if they are only gaps in the tiered records, so that no offset is reused. */
   readonly isGap?: true;
@@ -102,7 +103,7 @@ function unacknowledgedLogLoss(image: PartitionImage): UnacknowledgedLoss | null
   const last = image.unclean?.last;
   const { acknowledgedEpoch = -1, isOpen = false } = image.lossReview ?? {};
   if (!last || last.leaderEpoch <= acknowledgedEpoch) return null;
-  // Below feature level `safeOperations`, only the last loss is recorded.
+  // Under the old rule `forgetsLosses`, only the last loss was recorded.
   const offset = Math.min(last.endOffset, firstLostOffset(image, acknowledgedEpoch));
   // The records that a restore lacks are those of its gap.
   const firstOffset = image.restoreGaps?.find(({ endOffset }) => endOffset === offset)?.firstOffset ?? offset;

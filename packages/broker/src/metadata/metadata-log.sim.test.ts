@@ -4,10 +4,12 @@
  * few entries. Each proposal must take effect at most once, no id may be allocated twice, and all images must end
  * equal.
  */
+
 import { MemoryLog, type Message, MessageLoop, type NodeId } from "@chronik/raft-core";
 import { SeededRandom } from "@chronik/testkit";
 import { runs } from "@chronik/testkit/test-size";
 import { describe, expect, it } from "vitest";
+import { FEATURE_LEVEL } from "./feature-level.ts";
 import { MetadataLog } from "./metadata-log.ts";
 import { TEST_RULES } from "./testing/cluster.ts";
 import { VirtualTime } from "./testing/virtual-time.ts";
@@ -67,6 +69,10 @@ class World {
   }
 
   #propose(metadata: MetadataLog): void {
+    if (metadata.image.featureLevel < FEATURE_LEVEL) {
+      const command = { kind: "setFeatureLevel", level: FEATURE_LEVEL } as const;
+      return metadata.propose(command, { timeoutMs: PROPOSAL_TIMEOUT_MS }, () => {});
+    }
     const count = 1 + this.#random.below(5);
     this.proposedIds += count;
     metadata.propose({ kind: "allocateProducerIds", count }, { timeoutMs: PROPOSAL_TIMEOUT_MS }, (result) => {

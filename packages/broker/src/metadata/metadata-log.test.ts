@@ -2,17 +2,19 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { Entry } from "@chronik/raft-core";
 import { describe, expect, it } from "vitest";
 import type { CommandResult, MetadataCommand } from "./command.ts";
+import { LEVELS } from "./feature-level.ts";
 import { EMPTY_IMAGE, type MetadataImage } from "./image.ts";
 import { MetadataLog } from "./metadata-log.ts";
 import { decodeProposal, encodeProposal } from "./proposal-codec.ts";
 import { WINDOW_ENTRIES } from "./request-window.ts";
+import { encodeSnapshot } from "./snapshot-codec.ts";
 import { createTopic, registerNode, TEST_RULES, TOPIC_ID } from "./testing/cluster.ts";
 import { VirtualTime } from "./testing/virtual-time.ts";
 
 const TIMEOUT = { timeoutMs: 1000 };
 
 /** A metadata log whose proposals the test commits manually. */
-function setup(options: { proposalsMax?: number } = {}) {
+function setup({ featureLevel = LEVELS.oldest, ...options }: { proposalsMax?: number; featureLevel?: number } = {}) {
   const time = new VirtualTime();
   const sent: Uint8Array[] = [];
   const state = { refusal: null as string | null, index: 0 };
@@ -30,6 +32,8 @@ function setup(options: { proposalsMax?: number } = {}) {
     },
     limits: options,
   });
+  log.restore(encodeSnapshot({ image: { ...EMPTY_IMAGE, featureLevel }, appliedRequests: [] }));
+  time.endTurn();
   const commit = (data: Uint8Array, index = ++state.index): void => {
     state.index = index;
     const entry: Entry = { index, term: 1, kind: "command", data };
@@ -209,14 +213,14 @@ describe("propose", () => {
   });
 
   it("rejects commands above the cluster's feature level", () => {
-    const { log, time, sent, commit, foreign } = setup();
+    const { log, time, sent, commit, foreign } = setup({ featureLevel: LEVELS.oldest - 1 });
     const results: CommandResult[] = [];
     const alter = { kind: "alterTopicConfigs", topicId: TOPIC_ID, replace: false, changes: [] } as const;
     log.propose(alter, TIMEOUT, (result) => results.push(result));
     expect([sent, results]).toEqual([[], []]);
     time.endTurn();
     expect(results).toMatchObject([{ error: errorCodes.UNSUPPORTED_VERSION }]);
-    commit(foreign({ kind: "setFeatureLevel", level: 3 }));
+    commit(foreign({ kind: "setFeatureLevel", level: LEVELS.oldest }));
     log.propose(alter, TIMEOUT, (result) => results.push(result));
     expect(sent).toHaveLength(1);
   });
@@ -327,7 +331,7 @@ describe("replicated state", () => {
     target.log.restore(source.log.snapshot());
     target.time.endTurn();
     source.log.flush();
-    expect(notified).toEqual([EMPTY_IMAGE, source.log.image]);
+    expect(notified).toEqual([{ ...EMPTY_IMAGE, featureLevel: LEVELS.oldest }, source.log.image]);
     target.commit(create, 4);
     target.log.flush();
     expect(target.log.image.topics.size).toBe(0);

@@ -1,5 +1,4 @@
 import type { RegisterNode, SetDesiredRole, UnsyncedReplica } from "./command.ts";
-import { LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import type { DesiredRole, NodeRegistration } from "./image.ts";
 import {
@@ -58,17 +57,6 @@ export function readRegistration(message: WireRegistration): Registration {
     ...(directoryStarts ? { directoryStarts: readInteger(directoryStarts) } : {}),
     ...(machine ? { machine: readNodeId(machine) } : {}),
   };
-}
-
-export function levelOfRegisterNode(command: RegisterNode): number {
-  if (command.machine !== undefined) return LEVELS.machines;
-  // Every other command that names node 0 follows its registration.
-  if (command.nodeId === 0) return LEVELS.nodeZero;
-  if (command.stoppedIncarnation !== undefined || command.directoryStarts !== undefined) return LEVELS.accidents;
-  if (command.earlierDirectoryIds !== undefined) return LEVELS.accidents;
-  if (command.minInsyncReplicas !== undefined) return LEVELS.operations;
-  if (command.controller !== undefined || command.unsynced !== undefined) return LEVELS.operations;
-  return command.failed.length > 0 ? LEVELS.failedReplicas : LEVELS.first;
 }
 
 export function writeRegisterNode(command: RegisterNode): chronik.metadata.v1.RegisterNode.$Properties {

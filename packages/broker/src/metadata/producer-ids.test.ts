@@ -2,7 +2,6 @@ import { SeededRandom } from "@chronik/wal/testing";
 import { describe, expect, it } from "vitest";
 import { levelOf } from "./command-table.ts";
 import { LEVELS } from "./feature-level.ts";
-import { EMPTY_IMAGE } from "./image.ts";
 import { ProducerIds } from "./producer-ids.ts";
 import { TestCluster } from "./testing/cluster.ts";
 
@@ -10,14 +9,13 @@ const NOW_MS = 1_800_000_000_000;
 const YEAR_MS = 365 * 86_400_000;
 
 /** Returns a cluster, and a function that starts a process with the given clock and takes ids from it. */
-function setUp(featureLevel: number = LEVELS.safeRecovery) {
+function setUp() {
   const cluster = new TestCluster();
-  cluster.image = { ...EMPTY_IMAGE, featureLevel };
   const random = new SeededRandom(1);
   const issue = (nowMs: number, { count = 1, isTrusted = true } = {}): number[] => {
     const ids = new ProducerIds({
       propose: (command, _, done) => {
-        expect(levelOf(command)).toBeLessThanOrEqual(featureLevel);
+        expect(levelOf(command)).toBe(LEVELS.oldest);
         done(cluster.apply(command));
       },
       image: () => cluster.image,
@@ -42,9 +40,8 @@ describe("producer ids", () => {
     { when: "the clock was once far ahead", backupMs: NOW_MS + YEAR_MS, lostMs: NOW_MS, restoredMs: NOW_MS + 1000 },
     { when: "the clock is reset to 1970", backupMs: NOW_MS, lostMs: NOW_MS + 1000, restoredMs: 0 },
     { when: "the clock is always in 1970", backupMs: 0, lostMs: 0, restoredMs: 0 },
-    { when: "the cluster has older nodes", backupMs: NOW_MS, lostMs: NOW_MS, restoredMs: NOW_MS, level: 12 },
-  ])("are not reused after a restore when $when", ({ backupMs, lostMs, restoredMs, level }) => {
-    const { cluster, issue } = setUp(level);
+  ])("are not reused after a restore when $when", ({ backupMs, lostMs, restoredMs }) => {
+    const { cluster, issue } = setUp();
     const issued = issue(backupMs, { count: 1500 });
     const backup = cluster.image;
     issued.push(...issue(lostMs, { count: 1500 }));

@@ -1,8 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { Random } from "../ports.ts";
-import { PRODUCER_ID_BLOCK_MAX } from "./apply/allocate-producer-ids.ts";
 import type { AllocateProducerIds, CommandResult, MetadataCommand } from "./command.ts";
-import { LEVELS } from "./feature-level.ts";
 import type { MetadataImage } from "./image.ts";
 import { producerIdFloor } from "./producer-id-floor.ts";
 
@@ -20,7 +18,7 @@ type Propose = (
 
 export interface ProducerIdsOptions {
   readonly propose: Propose;
-  readonly image: () => Pick<MetadataImage, "featureLevel" | "nextProducerId">;
+  readonly image: () => Pick<MetadataImage, "nextProducerId">;
   /** `isTrusted` is false while the other nodes do not confirm the time. */
   readonly clock: { nowMs(): number; readonly isTrusted: boolean };
   readonly random: Pick<Random, "below">;
@@ -66,13 +64,8 @@ export class ProducerIds {
 
   #nextAllocation(): AllocateProducerIds {
     const { image, clock, random } = this.#options;
-    const { featureLevel, nextProducerId } = image();
+    const { nextProducerId } = image();
     const isFirstBlock = this.#end === 0;
-    if (featureLevel < LEVELS.safeRecovery) {
-      // Older nodes cannot read a lower bound. Using only the end of a block of random size makes reuse unlikely.
-      const skipped = isFirstBlock ? random.below(PRODUCER_ID_BLOCK_MAX - BLOCK_SIZE) : 0;
-      return { kind: "allocateProducerIds", count: skipped + BLOCK_SIZE };
-    }
     const nowMs = clock.isTrusted ? clock.nowMs() : null;
     const minProducerId = producerIdFloor({ nowMs, nextProducerId, isFirstBlock }, random);
     return { kind: "allocateProducerIds", count: BLOCK_SIZE, minProducerId };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { MetadataCommand } from "./command.ts";
-import { FEATURE_LEVEL } from "./feature-level.ts";
+import { FEATURE_LEVEL, LEVELS } from "./feature-level.ts";
 import { decodeProposal, encodeProposal, PROPOSAL_BYTES_MAX, type Proposal } from "./proposal-codec.ts";
-import { createTopic, FIRST_PARTITION, registerNode } from "./testing/cluster.ts";
+import { createTopic, registerNode } from "./testing/cluster.ts";
 import { wire } from "./wire.ts";
 
 const requestId = { proposer: 1, incarnation: "life", sequence: 7 };
@@ -30,25 +30,10 @@ describe("decodeProposal", () => {
 
   it("is tagged with the lowest feature level that supports it", () => {
     const levelOf = (command: MetadataCommand) => wire.Proposal.decode(encodeProposal(proposal(command))).featureLevel;
-    expect(levelOf(registerNode(1))).toBe(1);
-    expect(levelOf({ kind: "fenceNode", nodeId: 1, nodeEpoch: 1 })).toBe(1);
-    expect(levelOf(registerNode(1, { failed: FIRST_PARTITION }))).toBe(2);
-    expect(levelOf(registerNode(2, { machine: 1 }))).toBe(11);
-    expect(levelOf({ kind: "failReplicas", nodeId: 1, nodeEpoch: 1, failed: [] })).toBe(2);
-    expect(levelOf({ kind: "setFeatureLevel", level: 3 })).toBe(3);
-    expect(levelOf({ kind: "electLeaders", partitions: FIRST_PARTITION })).toBe(2);
-    expect(levelOf(createTopic())).toBe(1);
-    expect(levelOf(createTopic({ overRacks: true }))).toBe(3);
-    expect(levelOf({ kind: "alterReassignments", reassignments: [], keepsReplicationFactor: false })).toBe(3);
-    expect(levelOf(registerNode(1, { minInsyncReplicas: 2 }))).toBe(3);
-    expect(levelOf({ kind: "electLeaders", partitions: FIRST_PARTITION, unclean: true })).toBe(3);
-    const withUnclean = (value: string) =>
-      createTopic({ configs: [{ name: "unclean.leader.election.enable", value }] });
-    expect([levelOf(withUnclean("false")), levelOf(withUnclean("true"))]).toEqual([1, 3]);
-    const timestamps = [{ name: "message.timestamp.after.max.ms", value: "1" }];
-    expect(levelOf(createTopic({ configs: timestamps }))).toBe(5);
-    const alter = { kind: "alterTopicConfigs", topicId: "a".repeat(32), replace: false, changes: [] } as const;
-    expect(levelOf(alter)).toBe(3);
+    expect(levelOf(registerNode(1))).toBe(LEVELS.oldest);
+    expect(levelOf(createTopic())).toBe(LEVELS.oldest);
+    expect(levelOf(createTopic({ restoreGaps: [] }))).toBe(LEVELS.safeDefaults);
+    expect(levelOf({ kind: "setFeatureLevel", level: LEVELS.safeDefaults })).toBe(LEVELS.safeDefaults);
   });
 
   it("distinguishes a newer version's command from garbage", () => {

@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { MetadataCommand } from "./command.ts";
-import { definitionOf } from "./command-table.ts";
+import { definitionOf, levelOf } from "./command-table.ts";
 import type { chronik } from "./generated/metadata.js";
 import { MetadataError } from "./metadata-error.ts";
 import {
@@ -55,14 +55,13 @@ export function encodeProposal(proposal: Proposal): Uint8Array {
 }
 
 function encode({ requestId, basisIndex, command }: Proposal): Uint8Array {
-  const { level, write } = definitionOf(command.kind);
   return wire.Proposal.encode({
-    featureLevel: level(command),
+    featureLevel: levelOf(command),
     proposer: writeNodeId(requestId.proposer),
     incarnation: requestId.incarnation,
     sequence: uint64(requestId.sequence, "sequence"),
     basisIndex: uint64(basisIndex, "basis index"),
-    [command.kind]: write(command),
+    [command.kind]: definitionOf(command.kind).write(command),
   }).finish();
 }
 

@@ -42,7 +42,7 @@ export function missingStatement(image: MetadataImage, nodeId: NodeId, stated: S
   const change = setStatement(stated);
   // During an upgrade, an empty statement distinguishes the node from one that still runs the earlier release.
   const stored = image.nodeConfigs.get(nodeId)?.get(STATEMENT) ?? (sharesSettings(image) ? "" : undefined);
-  if (stored === change.value || image.featureLevel < LEVELS.nodeConfigs) return null;
+  if (stored === change.value) return null;
   return { kind: "alterNodeConfigs", nodeId, replace: false, changes: [change] };
 }
 

@@ -78,19 +78,6 @@ describe("a snapshot", () => {
     expect(decodeSnapshot(encodeSnapshot({ image: cluster.image, appliedRequests })).image).toEqual(cluster.image);
   });
 
-  it("requires feature level 2 only if replicas have failed", () => {
-    const levelOf = ({ image }: TestCluster) =>
-      wire.Snapshot.decode(encodeSnapshot({ image, appliedRequests })).featureLevel;
-    const cluster = new TestCluster();
-    cluster.image = EMPTY_IMAGE;
-    cluster.register(1, 2).topicOn(1, 2);
-    expect(levelOf(cluster)).toBe(1);
-    cluster.fail(1);
-    expect(levelOf(cluster)).toBe(2);
-    cluster.restart(1);
-    expect(levelOf(cluster)).toBe(1);
-  });
-
   it("may be empty", () => {
     const nothing = { image: EMPTY_IMAGE, appliedRequests: [] };
     expect(decodeSnapshot(encodeSnapshot(nothing))).toEqual(nothing);

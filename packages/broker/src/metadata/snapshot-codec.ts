@@ -2,7 +2,6 @@ import { readAccess, writeAccess } from "./access-codec.ts";
 import { metricNameOf } from "./apply/topic-name.ts";
 import { readConfiguredNode, writeConfiguredNode } from "./config-change-codec.ts";
 import { storedTopics } from "./deleted-topics.ts";
-import { IMPLICIT_LEVEL, LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import {
   type GroupConfigsImage,
@@ -17,6 +16,7 @@ import {
 } from "./image.ts";
 import { readDesiredRole, readRegistration, writeDesiredRole, writeRegistration } from "./node-codec.ts";
 import { PersistentMap } from "./persistent-map.ts";
+import { IMPLICIT_LEVEL } from "./replay/old-rules.ts";
 import type { AppliedRequest } from "./request-window.ts";
 import { readSealed, writeSealed } from "./sealed-records-codec.ts";
 import { readDeletion, readRestoreGap, writeDeletion, writeRestoreGap } from "./topic-codec.ts";
@@ -53,7 +53,7 @@ export function encodeSnapshot(
   topicBytes: (topic: TopicImage) => Uint8Array = (topic) => encodeTopic(topic),
 ): Uint8Array {
   const before = {
-    featureLevel: levelOf(image),
+    featureLevel: image.featureLevel,
     appliedIndex: uint64(image.appliedIndex, "applied index"),
     nodes: [...image.nodes.values()].map(writeNode),
   };
@@ -109,15 +109,6 @@ export function encodeTopic(
 /** A partition as a field of its topic. */
 export function encodePartition(partition: PartitionImage): Uint8Array {
   return wire.Topic.encode({ partitions: [writePartition(partition)] }).finish();
-}
-
-function levelOf({ featureLevel, topics }: MetadataImage): number {
-  // The cluster's level covers everything that was written before it was set.
-  if (featureLevel > IMPLICIT_LEVEL) return featureLevel;
-  for (const { partitions } of topics.values()) {
-    if (partitions.some(({ failed }) => failed !== undefined)) return LEVELS.failedReplicas;
-  }
-  return LEVELS.first;
 }
 
 /** Throws {@link MetadataError} `METADATA_UNSUPPORTED` or `METADATA_CORRUPT`. */

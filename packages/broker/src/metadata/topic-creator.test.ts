@@ -23,7 +23,7 @@ function creatorOf(
       transactions: { topicPartitionCount: 50, topicReplicationFactor: 3, topicMinInsyncReplicas: 2 },
       ...defaults,
     }),
-    cluster: () => ({ racksCount: false, machineCount: 1, topicsGrow: true, ...cluster }),
+    cluster: () => ({ racksCount: false, machineCount: 1, ...cluster }),
   });
 }
 
@@ -60,11 +60,6 @@ describe("a topic with the default replication factor", () => {
     expect(replication({ machineCount: 3 }, {}, { topicDefaults })).toEqual([3, 3]);
     expect(replication({ machineCount: 3 }, { minInsyncReplicas: "2" }, { topicDefaults })).toEqual([3, 2]);
     expect(replication({ machineCount: 1 }, {}, { topicDefaults })).toEqual([3, 1]);
-  });
-
-  it("is capped at the node count until all nodes support growing topics", () => {
-    expect(replication({ machineCount: 2, topicsGrow: false }, { name: OFFSETS_TOPIC })).toEqual([2, undefined]);
-    expect(replication({ machineCount: 3, topicsGrow: false })).toEqual([3, undefined]);
   });
 });
 

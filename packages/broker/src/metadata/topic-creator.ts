@@ -34,12 +34,10 @@ type InternalTopicDefaults = Pick<
 
 /** The current cluster properties on which new topics depend. */
 export interface ClusterTraits {
-  /** Whether to spread replicas over racks, which requires racks and a feature level that supports them. */
+  /** Whether to spread replicas over racks. */
   readonly racksCount: boolean;
   /** Number of machines with known nodes, including nodes that have never started. */
   readonly machineCount: number;
-  /** Whether the feature level supports topics that start with fewer replicas than desired. */
-  readonly topicsGrow: boolean;
 }
 
 /** The default replication factor. In a smaller cluster, topics grow to it as machines join. */
@@ -150,10 +148,9 @@ export class TopicCreator {
   #replication(request: TopicRequest): Pick<CreateTopic, "replicationFactor" | "replicationFactorMin"> {
     const { replicationFactor: asked, assignments } = request;
     if (asked !== -1 || assignments !== null) return { replicationFactor: asked };
-    const { machineCount, topicsGrow } = this.#cluster();
+    const { machineCount } = this.#cluster();
     const replicationFactor = request.desiredReplicationFactor ?? this.#replicationFactor(request.name);
     const possible = Math.min(replicationFactor, machineCount);
-    if (!topicsGrow) return { replicationFactor: possible };
     const majority = Math.floor(machineCount / 2) + 1;
     const replicationFactorMin = Math.min(possible, Math.max(majority, this.#minInsyncReplicas(request)));
     return { replicationFactor, replicationFactorMin };

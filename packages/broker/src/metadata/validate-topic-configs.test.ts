@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { TOPIC_CONFIGS } from "../config/topic-configs.ts";
-import { FEATURE_LEVEL, LEVELS } from "./feature-level.ts";
+import { FEATURE_LEVEL } from "./feature-level.ts";
+import { OLD_LEVELS } from "./testing/old-levels.ts";
 import { validateTopicConfigs } from "./validate-topic-configs.ts";
 
 describe("validateTopicConfigs", () => {
@@ -24,8 +25,8 @@ describe("validateTopicConfigs", () => {
 
   it("accepts schema id validation from its feature level on, with the topic name strategy only", () => {
     const enabled = [{ name: "confluent.key.schema.validation", value: "true" }];
-    expect(validateTopicConfigs(enabled, LEVELS.schemaRegistry)).toBeNull();
-    expect(validateTopicConfigs(enabled, LEVELS.schemaRegistry - 1)).toContain("before every node");
+    expect(validateTopicConfigs(enabled, OLD_LEVELS.schemaRegistry)).toBeNull();
+    expect(validateTopicConfigs(enabled, OLD_LEVELS.schemaRegistry - 1)).toContain("before every node");
     const withStrategy = (name: string) =>
       validate(["confluent.value.subject.name.strategy", `io.confluent.kafka.serializers.subject.${name}`]);
     expect(withStrategy("TopicNameStrategy")).toBeNull();
@@ -47,7 +48,7 @@ describe("validateTopicConfigs", () => {
     expect(validate(...lags)).toBe(
       "min.compaction.lag.ms=1001 is more than max.compaction.lag.ms=1000: no record could be compacted in time",
     );
-    expect(validateAt(LEVELS.accidents, ...lags)).toBeNull();
+    expect(validateAt(OLD_LEVELS.accidents, ...lags)).toBeNull();
   });
 
   it.each([
@@ -85,7 +86,7 @@ describe("validateTopicConfigs", () => {
       ["retention.ms", "9223372036854775807"],
     ] satisfies [string, string][]) {
       expect(validateAt(5, config)).toMatch("not supported before every node");
-      expect(validateAt(LEVELS.kafkaConfigs, config)).toBeNull();
+      expect(validateAt(OLD_LEVELS.kafkaConfigs, config)).toBeNull();
     }
     expect(validateAt(5, ["flush.messages", "9223372036854775807"])).toBeNull();
     expect(validateAt(5, ["retention.ms", "1000"], ["message.timestamp.before.max.ms", "1000"])).toBeNull();

@@ -1,7 +1,7 @@
 import { nearestName } from "@chronik/diagnostics";
 import { isTopicConfigName, NO_LIMIT, ownTopicConfig, TOPIC_CONFIGS } from "../config/index.ts";
-import { levelOfConfigs } from "./config-level.ts";
-import { LEVELS } from "./feature-level.ts";
+import { levelOfConfig } from "./config-level.ts";
+import { followsOldRule } from "./replay/old-rules.ts";
 import { scheduleConflict } from "./schedule-topics.ts";
 import { tieringConflict } from "./tiered-storage.ts";
 
@@ -22,12 +22,12 @@ export function validateTopicConfigs(configs: readonly GivenTopicConfig[], featu
     seen.add(config.name);
     const problem = problemOf(config);
     if (problem !== null) return problem;
-    if (levelOfConfigs([config]) > featureLevel) {
+    if (levelOfConfig(config.name, config.value) > featureLevel) {
       const when = "before every node is up and runs this version, and the upgrade is finalized";
       return `${config.name}=${config.value} is not supported ${when}`;
     }
   }
-  return featureLevel < LEVELS.kafkaConfigs ? null : conflictIn(configs);
+  return followsOldRule({ featureLevel }, "allowsConflictingConfigs") ? null : conflictIn(configs);
 }
 
 /** Finds values that are valid individually but conflict with each other. */

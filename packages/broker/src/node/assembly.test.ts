@@ -6,7 +6,7 @@ import { SimNode } from "../testing/sim-node.ts";
 import { assemblyOf } from "./broker-node.ts";
 
 const ORDER = [
-  ...["backup", "registration", "controller", "featureUpgrade"],
+  ...["backup", "registration", "controller"],
   ...["ticker", "groups", "transactions", "deadLetters", "store", "coordinator", "scheduler"],
   ...["appender", "schemaLog", "scrubber", "replicas", "metadata", "changeLog", "loop"],
 ];

@@ -1,12 +1,13 @@
 import { type Leadership, type Message, membersOf } from "@chronik/raft-core";
 import type { ReplicationMessage } from "@chronik/wal";
+import type { Scope } from "@chronik/wal/internal";
 import type { BackupHost, BackupService, TierReader } from "../backup/index.ts";
 import { checkBoolean, checkBytes, checkFunction, checkObject, omissible, withoutNulls } from "../checks.ts";
 import { type BrokerOptions, normalizedOptions } from "../config/index.ts";
 import { type DiskStall, formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
-import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE } from "../metadata/index.ts";
+import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE, PREVIOUS_RELEASE } from "../metadata/index.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent, PeerRefusalEvent } from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
@@ -27,6 +28,7 @@ const READ_RETRY_MS = 100;
 /** How long a stopping node waits for the Raft leadership transfer. */
 const TRANSFER_TIMEOUT_MS = 1000;
 const TRANSFER_POLL_MS = 10;
+const TOO_OLD = `a node runs a version before ${PREVIOUS_RELEASE}, and is ignored; start it with this version`;
 const NO_QUORUM = "this node is not connected to a majority of the voters";
 
 /** The argument of the {@link BrokerNode} constructor. */
@@ -109,6 +111,7 @@ export class BrokerNode {
   /** Whether the subsystems have been stopped, which ends the handover of a shutdown. */
   #isStopped = false;
   #leadership: Leadership = { role: "follower", term: 0, leader: NO_NODE, ready: false };
+  #takeOver: Scope | null = null;
   #abandonLeaving: (() => void) | null = null;
   #abandonLastPoint: ((reason: string) => void) | null = null;
   #lastPointError: BrokerError | null = null;
@@ -225,7 +228,10 @@ export class BrokerNode {
     if (event.channel === "replication") this.#opened.services.replicas.onConnection(event);
     if (event.channel !== "raft") return;
     // A restarted process may have a shorter log than it acknowledged, so the leader must probe it.
-    if (event.state === "up" && event.direction === "incoming") this.#opened?.log.loop.reportUnreachable(event.node);
+    if (event.state === "up" && event.direction === "incoming") {
+      this.#opened.log.loop.reportUnreachable(event.node);
+      if (this.#connections.isTooOld(event.node)) this.#ports.logger.warn(TOO_OLD, { node: event.node });
+    }
     if (this.#connections.isConnected(event.node)) return this.#opened.voting.quorum.onPeerConnected();
     this.#opened.elections.ticker.wake();
     if (this.#connections.brokenAtMs(event.node) !== undefined)
@@ -485,14 +491,17 @@ export class BrokerNode {
   #onLeadership(leadership: Leadership): void {
     const before = this.#leadership;
     this.#leadership = leadership;
-    const { log, running } = this.#open();
+    const { log, control, running } = this.#open();
     // First, so that the controller's pending fencings are not resent to the new leader.
-    if (!leadership.ready) running.end("whileController");
+    if (!leadership.ready) {
+      this.#takeOver?.close();
+      running.end("whileController");
+    }
     if (leadership.leader !== before.leader) {
       log.metadata.leaderChanged();
       this.#notifyLeaderWaiters();
     }
-    if (leadership.ready && !before.ready) running.begin("whileController");
+    if (leadership.ready && !before.ready) this.#takeOver = control.takeOver(() => running.begin("whileController"));
     if (leadership.role === before.role && leadership.leader === before.leader) return;
     const { role, term } = leadership;
     const leader = leadership.leader === NO_NODE ? null : leadership.leader;

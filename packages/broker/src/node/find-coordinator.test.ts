@@ -25,7 +25,6 @@ function setUp(whyNot: string | null = null) {
     groups,
     transactions,
     shareState,
-    hasShareGroups: () => whyNot === null,
     offered: { whyNot: () => whyNot },
     self: () => SELF,
   });
@@ -79,13 +78,6 @@ test.each(["group", "g:topic:0", " :q7vN3RIjTF6Jq83vEjRWeA:0", "g:q7vN3RIjTF6Jq8
     expect(shareState.ensureInternalTopic).not.toHaveBeenCalled();
   },
 );
-
-test("explains why share groups are not available yet", () => {
-  const { response } = call(setUp("nodes are too old").handler, 6, { keyType: SHARE, coordinatorKeys: [SHARE_KEY] });
-  expect(response?.coordinators).toMatchObject([
-    { errorCode: errorCodes.INVALID_REQUEST, errorMessage: expect.stringContaining("upgrade all nodes") },
-  ]);
-});
 
 test("explains why transactions are not available yet", () => {
   const { handler, transactions } = setUp("nodes are too old");

@@ -15,8 +15,6 @@ export interface CoordinatorDirectories {
   readonly groups: CoordinatorDirectory;
   readonly transactions: CoordinatorDirectory;
   readonly shareState: CoordinatorDirectory;
-  /** Whether the feature level allows share groups. */
-  readonly hasShareGroups: () => boolean;
   readonly offered: Pick<TransactionsOffered, "whyNot">;
   /** Returns this node's endpoint on a listener, or undefined if it has none. */
   readonly self: (listener: string) => CoordinatorEndpoint | undefined;
@@ -67,11 +65,7 @@ function findOne(directories: CoordinatorDirectories, { keyType, key, listener, 
   return findIn(keyType === GROUP_KEY_TYPE ? groups : transactions, key, listener);
 }
 
-function findShareCoordinator({ shareState, hasShareGroups }: CoordinatorDirectories, text: string, listener: string) {
-  if (!hasShareGroups()) {
-    const reason = "share groups require a higher feature level; upgrade all nodes, and run chronik features finalize";
-    return errorResult(errorCodes.INVALID_REQUEST, reason);
-  }
+function findShareCoordinator({ shareState }: CoordinatorDirectories, text: string, listener: string) {
   const key = parseCoordinatorKey(text);
   return key === null ? errorResult(errorCodes.INVALID_REQUEST) : findIn(shareState, coordinatorKey(key), listener);
 }

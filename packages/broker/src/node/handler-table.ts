@@ -1,6 +1,6 @@
 import { finalizeOnUse } from "../controller/index.ts";
 import type { GroupSubsystem } from "../groups/index.ts";
-import { brokerOn, LEVELS } from "../metadata/index.ts";
+import { brokerOn } from "../metadata/index.ts";
 import { type ReplicaServices, withRejectionTracking } from "../partitions/index.ts";
 import {
   apiVersionsHandler,
@@ -34,10 +34,7 @@ export function handlerTable(
 ): ReadonlyMap<number, Handler> {
   const { image, options, ports } = services;
   const table = new Map<number, Handler>();
-  const finalizing = finalizeOnUse(services, {
-    hasBackup: services.hasBackup === true,
-    protocolOf: (id) => groups.coordinator.protocolOf(id),
-  });
+  const finalizing = finalizeOnUse(services);
   const add: AddHandlers = (...handlers) => {
     // The table needs a common type. The session passes each handler only requests of its own API.
     for (const handler of handlers as readonly Handler[]) {
@@ -54,7 +51,6 @@ export function handlerTable(
       shareState: share.directory,
       offered: transactions.offered,
       self: (listener) => brokerOn(image(), listener, options.nodeId),
-      hasShareGroups: () => image().featureLevel >= LEVELS.shareGroups,
     }),
   );
   const handlers = new Map([...table].sort(([a], [b]) => a - b));

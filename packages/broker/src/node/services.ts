@@ -5,7 +5,7 @@ import type {
   Quorum,
   RetentionTime,
 } from "../controller/index.ts";
-import { countMachines, LEVELS, METADATA_RULES, NO_NODE, ProducerIds, TopicCreator } from "../metadata/index.ts";
+import { countMachines, METADATA_RULES, NO_NODE, ProducerIds, TopicCreator } from "../metadata/index.ts";
 import type { NodeContext } from "../subsystem/index.ts";
 
 interface ClusterInputs {
@@ -63,11 +63,10 @@ function topicCreator(
     propose,
     defaults: () => ({ ...config.options, topicDefaults: config.topicDefaults }),
     cluster: () => {
-      const { nodes, featureLevel } = image();
+      const { nodes } = image();
       return {
-        racksCount: featureLevel >= LEVELS.operations && [...nodes.values()].some(({ rack }) => rack !== null),
+        racksCount: [...nodes.values()].some(({ rack }) => rack !== null),
         machineCount: Math.max(countMachines(nodes.values()), quorum.configuration.voters.length),
-        topicsGrow: featureLevel >= LEVELS.accidents,
       };
     },
   });

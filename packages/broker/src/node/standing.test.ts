@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { LEVELS } from "../metadata/index.ts";
 import { TestCluster } from "../metadata/testing/cluster.ts";
 import type { StorageFinding } from "../partitions/scrubber/findings.ts";
 import { localStopVerdict, nodeStanding } from "./standing.ts";
@@ -138,13 +137,12 @@ it("without a majority, only a node with neither a vote nor a replica may stop",
 
 it("a node whose disk has stalled may stop only once other nodes have taken over", () => {
   const cluster = clusterOf({ nodes: 3, minInsyncReplicas: 2 }).topicOn(1, 2, 3);
-  const verdict = (featureLevel: number) => {
-    const image = { ...cluster.image, featureLevel };
+  const verdict = () => {
+    const { image } = cluster;
     return localStopVerdict({ image, self: 1, voters: [1, 2, 3], isConnected: () => true, corruption: [] }, true);
   };
-  expect(verdict(LEVELS.recovery)).toEqual({ ok: false, reason: expect.stringContaining("has stalled") });
-  expect(verdict(LEVELS.recovery - 1)).toBeNull();
+  expect(verdict()).toEqual({ ok: false, reason: expect.stringContaining("has stalled") });
   const nodes = [{ nodeId: 1, nodeEpoch: cluster.image.nodes.get(1)!.nodeEpoch }];
   cluster.do({ kind: "setDisksStalled", nodes, diskStalled: true });
-  expect(verdict(LEVELS.recovery)).toBeNull();
+  expect(verdict()).toBeNull();
 });

@@ -10,7 +10,7 @@ import {
   stopImpact,
   stopsWith,
 } from "../controller/index.ts";
-import { isOnlyNode, LEVELS, type MetadataImage, partitionsOn } from "../metadata/index.ts";
+import { isOnlyNode, type MetadataImage, partitionsOn } from "../metadata/index.ts";
 import type { Scrubber, StorageFinding } from "../partitions/index.ts";
 
 /** Whether a node is in sync and can safely be stopped, according to its own view of the cluster. */
@@ -87,9 +87,8 @@ export function localStopVerdict(options: StandingOptions, isDiskStalled = false
   const isAlone = isOnlyNode(image, self) && voters.every((voter) => voter === self);
   const isUnused = (node: NodeId): boolean => !voters.includes(node) && partitionsOn(image, node).length === 0;
   if (isAlone || stopsWith(image, self).every(isUnused)) return { ok: true, reason: "" };
-  // The other disks have probably stalled too, and the node could not start again to serve reads. At an earlier level,
-  // stopping it is the only way to move its partitions.
-  if (isDiskStalled && image.featureLevel >= LEVELS.recovery && image.nodes.get(self)?.diskStalled !== true) {
+  // The other disks have probably stalled too, and the node could not start again to serve reads.
+  if (isDiskStalled && image.nodes.get(self)?.diskStalled !== true) {
     return { ok: false, reason: "the disk of this node has stalled, and no other node has taken over" };
   }
   if (!standing.reachesMajority) return { ok: false, reason: "this node cannot reach a majority of the voters" };

@@ -1,7 +1,7 @@
 /** The subsystems that work on this node's replicas in the background. */
 import type { Compression } from "@chronik/kafka-protocol";
 import type { PartitionKey, Wal } from "@chronik/wal";
-import { LEVELS, storedTopic } from "../metadata/index.ts";
+import { storedTopic } from "../metadata/index.ts";
 import type { NodeContext, Subsystem } from "../subsystem/index.ts";
 import { LogCleaner } from "./compaction/log-cleaner.ts";
 import { DiskSpaceWarning } from "./disk-space-warning.ts";
@@ -22,8 +22,7 @@ export function retentionSubsystem(
     storedTopic(image(), topicId)?.partitions[partition]?.replicas.includes(options.nodeId) === true;
   const schedule = new RetentionSchedule({
     limits,
-    // Followers of an older version would not advance their log start, and could not rejoin the ISR.
-    partitions: () => (image().featureLevel < LEVELS.operations ? [] : replicas.all()),
+    partitions: () => replicas.all(),
     arrivals,
     onChecked: () => arrivals.save(isAssigned),
     isDiskFull: () => wal.diskFull,

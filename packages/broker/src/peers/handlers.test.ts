@@ -1,5 +1,6 @@
 import { int32, ProtocolError } from "@chronik/kafka-protocol";
 import { expect, test, vi } from "vitest";
+import { LEVELS } from "../metadata/index.ts";
 import type { PeerNetwork } from "../ports.ts";
 import { ManualTurns } from "../testing/turns.ts";
 import { type PeerHandler, peerDispatcher, peerHandler } from "./handlers.ts";
@@ -21,7 +22,7 @@ function networkTo(...handlers: PeerHandler[]) {
 test("a request reaches the handler of its kind, with the options of its row", () => {
   const network = networkTo(peerHandler(ECHO, { timers: new ManualTurns(), handle: () => {} }), double);
   const done = vi.fn();
-  sendPeerRequest(DOUBLE, { network, featureLevel: DOUBLE.level }, ADDRESS, { value: 21 }, done);
+  sendPeerRequest(DOUBLE, { network }, ADDRESS, { value: 21 }, done);
   expect(done).toHaveBeenCalledExactlyOnceWith({ value: 42 });
   expect(network.ask.mock.calls[0]![3]).toEqual({ moreFollow: true, timeoutMs: 2000 });
 });
@@ -42,11 +43,12 @@ test("a kind cannot have two handlers", () => {
 test("a request is not sent below its feature level", () => {
   const network = networkTo(double);
   const done = vi.fn();
-  sendPeerRequest(DOUBLE, { network, featureLevel: DOUBLE.level - 1 }, ADDRESS, { value: 1 }, done);
-  expect(done).toHaveBeenCalledExactlyOnceWith(new Error("the peer request traffic requires feature level 15"));
+  const request = { ...DOUBLE, level: LEVELS.safeDefaults };
+  sendPeerRequest(request, { network, featureLevel: LEVELS.oldest }, ADDRESS, { value: 1 }, done);
+  expect(done).toHaveBeenCalledExactlyOnceWith(new Error("the peer request traffic requires feature level 27"));
   expect(network.ask).not.toHaveBeenCalled();
   // @ts-expect-error The sender must pass the current level.
-  sendPeerRequest(DOUBLE, { network }, ADDRESS, { value: 1 }, done);
+  sendPeerRequest(request, { network }, ADDRESS, { value: 1 }, done);
 });
 
 test("a large request and its response travel in parts", () => {

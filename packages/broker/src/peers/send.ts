@@ -1,4 +1,3 @@
-import type { LEVELS } from "../metadata/index.ts";
 import type { Address, PeerNetwork, Random } from "../ports.ts";
 import { decodeMessage, type InputOf, type OutputOf } from "./messages.ts";
 import type { PeerRequest } from "./table.ts";
@@ -6,14 +5,14 @@ import { concat, sendTransfer } from "./transfers.ts";
 
 interface Sender {
   readonly network: Pick<PeerNetwork, "ask">;
-  /** A level that the receiver supports, usually the cluster's. */
+  /** The cluster's level. */
   readonly featureLevel?: number;
   readonly random?: Pick<Random, "uuid">;
 }
 
 /** Requires the members that the request's row makes necessary. */
 type SenderOf<Request> = Sender &
-  (Request extends { level: typeof LEVELS.first } ? unknown : Required<Pick<Sender, "featureLevel">>) &
+  (Request extends { level: number } ? Required<Pick<Sender, "featureLevel">> : unknown) &
   (Request extends { inParts: false } ? unknown : Required<Pick<Sender, "random">>);
 
 /**
@@ -30,7 +29,7 @@ export function sendPeerRequest<Request extends PeerRequest & { readonly timeout
   body: InputOf<Request["body"]>,
   done: (result: OutputOf<Request["response"]> | Error) => void,
 ): void {
-  const { name, kind, level, timeoutMs, moreFollow, inParts } = request;
+  const { name, kind, level = 0, timeoutMs, moreFollow, inParts } = request;
   const { network, random, featureLevel = level } = sender;
   if (featureLevel < level) return done(new Error(`the peer request ${name} requires feature level ${level}`));
   const options = typeof timeoutMs === "number" ? { moreFollow, timeoutMs } : { moreFollow };

@@ -6,7 +6,6 @@ test("the kind bytes stay the same, because nodes of other versions depend on th
     1: "introduction",
     2: "quorum",
     3: "clock",
-    4: "producer",
     5: "introductionOfNode0",
     6: "markers",
     7: "partitions",

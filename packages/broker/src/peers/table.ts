@@ -10,8 +10,8 @@ import type { PeerMessage } from "./messages.ts";
 type Row = {
   /** The first byte of the request. Never change or reuse one: nodes of other versions depend on it. */
   readonly kind: number;
-  /** The request is not sent below this feature level. With `LEVELS.first`, older nodes may let it time out. */
-  readonly level: (typeof LEVELS)[keyof typeof LEVELS];
+  /** The request is not sent below this feature level. Omitted if the previous release handles it. */
+  readonly level?: (typeof LEVELS)[keyof typeof LEVELS];
 } & (
   | {
       readonly inParts: false;
@@ -35,46 +35,45 @@ function table<const Rows extends Record<string, { kind: number }>>(rows: Rows &
 
 export const PEER_REQUESTS = table({
   // controller/
-  introduction: { kind: 1, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
-  introductionOfNode0: { kind: 5, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
-  quorum: { kind: 2, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
-  clock: { kind: 3, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
-  producer: { kind: 4, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
-  uncleanDefault: { kind: 24, level: LEVELS.first, timeoutMs: "handshake", moreFollow: false, inParts: false },
-  stopDecision: { kind: 27, level: LEVELS.safeguards, timeoutMs: 3000, moreFollow: false, inParts: false },
-  stopClaim: { kind: 28, level: LEVELS.safeguards, timeoutMs: 1000, moreFollow: false, inParts: false },
-  reachableNodes: { kind: 30, level: LEVELS.first, timeoutMs: 1500, moreFollow: true, inParts: false },
-  stallReport: { kind: 31, level: LEVELS.recovery, timeoutMs: 1000, moreFollow: true, inParts: false },
-  diskProbe: { kind: 32, level: LEVELS.recovery, timeoutMs: "caller", moreFollow: true, inParts: false },
+  introduction: { kind: 1, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  introductionOfNode0: { kind: 5, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  quorum: { kind: 2, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  clock: { kind: 3, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  uncleanDefault: { kind: 24, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  stopDecision: { kind: 27, timeoutMs: 3000, moreFollow: false, inParts: false },
+  stopClaim: { kind: 28, timeoutMs: 1000, moreFollow: false, inParts: false },
+  reachableNodes: { kind: 30, timeoutMs: 1500, moreFollow: true, inParts: false },
+  stallReport: { kind: 31, timeoutMs: 1000, moreFollow: true, inParts: false },
+  diskProbe: { kind: 32, timeoutMs: "caller", moreFollow: true, inParts: false },
 
   // transactions/ and share/. A live peer responds within a second, with partial results if necessary. The network
   // layer detects a dead peer before the timeout.
-  markers: { kind: 6, level: LEVELS.transactions, timeoutMs: 5000, moreFollow: true, inParts: false },
-  partitions: { kind: 7, level: LEVELS.transactions, timeoutMs: 5000, moreFollow: true, inParts: false },
-  transactionOutcomes: { kind: 9, level: LEVELS.safeRecovery, timeoutMs: 5000, moreFollow: true, inParts: false },
-  shareState: { kind: 13, level: LEVELS.first, timeoutMs: 5000, moreFollow: true, inParts: false },
+  markers: { kind: 6, timeoutMs: 5000, moreFollow: true, inParts: false },
+  partitions: { kind: 7, timeoutMs: 5000, moreFollow: true, inParts: false },
+  transactionOutcomes: { kind: 9, timeoutMs: 5000, moreFollow: true, inParts: false },
+  shareState: { kind: 13, timeoutMs: 5000, moreFollow: true, inParts: false },
 
   // groups/. A share group waits up to 10 seconds for its share coordinators.
-  restoreGroup: { kind: 35, level: LEVELS.recovery, timeoutMs: 15_000, moreFollow: true, inParts: false },
+  restoreGroup: { kind: 35, timeoutMs: 15_000, moreFollow: true, inParts: false },
 
   // partitions/
-  verifyLog: { kind: 10, level: LEVELS.balancing, timeoutMs: "handshake", moreFollow: false, inParts: false },
-  deadLetters: { kind: 14, level: LEVELS.first, timeoutMs: 5000, moreFollow: true, inParts: true },
-  batchCopies: { kind: 20, level: LEVELS.safeOperations, timeoutMs: 5000, moreFollow: true, inParts: true },
-  replicaConditions: { kind: 21, level: LEVELS.scheduling, timeoutMs: 5000, moreFollow: true, inParts: true },
+  verifyLog: { kind: 10, timeoutMs: "handshake", moreFollow: false, inParts: false },
+  deadLetters: { kind: 14, timeoutMs: 5000, moreFollow: true, inParts: true },
+  batchCopies: { kind: 20, timeoutMs: 5000, moreFollow: true, inParts: true },
+  replicaConditions: { kind: 21, timeoutMs: 5000, moreFollow: true, inParts: true },
   earlierProducers: { kind: 36, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: true },
   forwardedProduce: { kind: 37, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: true },
   paceProducers: { kind: 39, level: LEVELS.safeDefaults, timeoutMs: 1000, moreFollow: true, inParts: false },
   ages: { kind: 38, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: true },
 
   // node/telemetry/
-  highWatermarks: { kind: 8, level: LEVELS.first, timeoutMs: 1000, moreFollow: true, inParts: false },
-  traffic: { kind: 11, level: LEVELS.balancing, timeoutMs: 2000, moreFollow: true, inParts: false },
-  deliveryCounts: { kind: 15, level: LEVELS.shareGroups, timeoutMs: 2000, moreFollow: true, inParts: false },
+  highWatermarks: { kind: 8, timeoutMs: 1000, moreFollow: true, inParts: false },
+  traffic: { kind: 11, timeoutMs: 2000, moreFollow: true, inParts: false },
+  deliveryCounts: { kind: 15, timeoutMs: 2000, moreFollow: true, inParts: false },
 
   // schema-log/ and backup/
-  schemaLog: { kind: 12, level: LEVELS.schemaRegistry, timeoutMs: 5000, moreFollow: true, inParts: true },
-  backup: { kind: 22, level: LEVELS.first, timeoutMs: "caller", moreFollow: true, inParts: false },
+  schemaLog: { kind: 12, timeoutMs: 5000, moreFollow: true, inParts: true },
+  backup: { kind: 22, timeoutMs: "caller", moreFollow: true, inParts: false },
 });
 
 /** A row of the table with its messages. The sender passes a `Body` and receives a `Response`. */

@@ -21,8 +21,6 @@ export interface DecisionContext {
   readonly timestampMs: number;
   readonly author: Author | null;
   readonly jobsMax: number;
-  /** Whether all nodes can free a job id that is held until its job has finished. */
-  readonly holdsJobIds: boolean;
   /** Why the target topic cannot receive records, if so. */
   readonly targetProblem: string | null;
 }
@@ -75,10 +73,7 @@ export class Decisions {
   }
 
   #job({ id, dueMs, dedupMs, ifVersion, payload }: RequestOf<"job">, offset: number): Decision | string {
-    const { nowMs, author, holdsJobIds } = this.#context;
-    if (dedupMs === UNTIL_FINISHED_MS && !holdsJobIds) {
-      return "a job can hold its id until it has finished only after the cluster's upgrade is finalized";
-    }
+    const { nowMs, author } = this.#context;
     const key = id === null ? KEYS.anonymous(offset) : KEYS.job(id);
     const current = id === null ? null : this.#current(key);
     const isWaiting = current?.type === TYPES.job;

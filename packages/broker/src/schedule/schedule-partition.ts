@@ -3,7 +3,7 @@ import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { Scope } from "@chronik/wal/internal";
 import { ownTopicConfig, SCHEDULE_JOBS_MAX, TOPIC_CONFIGS } from "../config/index.ts";
-import { LEVELS, scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
+import { scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
 import {
   type ConvertedBatch,
   type FramedBatch,
@@ -160,7 +160,6 @@ export class SchedulePartition {
       timestampMs: Math.floor(ports.clock.nowMs()),
       bytesMax: Math.min(partition.config.maxMessageBytes, targetBytesMax),
       jobsMax: this.#jobsMax(),
-      holdsJobIds: this.#services.image().featureLevel >= LEVELS.recovery,
       targetProblem: typeof target === "string" ? target : null,
       admitsCron: (count) => this.#admitsCron(count),
     });

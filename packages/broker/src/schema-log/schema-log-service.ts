@@ -11,10 +11,8 @@ import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { checkFunction, checkString } from "../checks.ts";
 import {
-  LEVELS,
   type MetadataCommand,
   NO_LEADER,
-  pendingUpgrade,
   SCHEMAS_TOPIC,
   schemaHistoryOf,
   schemasTopicRequest,
@@ -27,7 +25,7 @@ import type { Address } from "../ports.ts";
 import { checkOffset, checkPosition, checkSchemaId, copyRecords } from "./check-arguments.ts";
 import { type LeaderRequest, type LeaderResponse, SCHEMA_LOG, STATUS } from "./messages.ts";
 import { SchemaLogLeader } from "./schema-log-leader.ts";
-import { checkPartitionCount, UNKNOWN_IDS } from "./schemas-topic.ts";
+import { checkPartitionCount } from "./schemas-topic.ts";
 import {
   type SchemaLog,
   SchemaLogError,
@@ -85,13 +83,13 @@ export class SchemaLogService implements SchemaLog {
     checkOffset(offset, "offset");
     checkFunction(done, "done");
     this.#call<SchemaLogPage>(done, (topic, call) => {
-      const { featureLevel, highestSchemaId = 0 } = this.#options.image();
-      const ids = featureLevel >= LEVELS.schemaIds && { highestId: highestSchemaId };
-      if (topic === undefined) return call.finish({ logId: NO_LOG, records: [], nextOffset: 0, endOffset: 0, ...ids });
+      const { highestSchemaId: highestId = 0 } = this.#options.image();
+      if (topic === undefined)
+        return call.finish({ logId: NO_LOG, records: [], nextOffset: 0, endOffset: 0, highestId });
       // Partitions that were added to a topic in use hold none of its records, unlike those of a copy.
-      if (highestSchemaId === 0 && rejectPartitions(topic, call)) return;
+      if (highestId === 0 && rejectPartitions(topic, call)) return;
       this.#send(topic, { offset, records: [] }, call, ({ records, nextOffset, endOffset, startOffset }) => {
-        call.finish({ logId: logIdOf(topic, startOffset), records, nextOffset, endOffset, ...ids });
+        call.finish({ logId: logIdOf(topic, startOffset), records, nextOffset, endOffset, highestId });
       });
     });
   }
@@ -137,10 +135,6 @@ export class SchemaLogService implements SchemaLog {
       if (logId === NO_LOG ? offset !== 0 : historyIn(logId) !== history) return call.finish(false);
       if (topic === undefined) return this.#createTopic(call);
       if (rejectPartitions(topic, call)) return;
-      const hasLostRecords = logId !== NO_LOG && logId !== topic.topicId;
-      if (hasLostRecords && this.#options.image().featureLevel < LEVELS.schemaIds) {
-        return call.finish(new SchemaLogError("invalidTopic", UNKNOWN_IDS));
-      }
       const retry = (reason: string, isInDoubt = false) => {
         if (isInDoubt) sentTo = history;
         call.retry(reason);
@@ -214,7 +208,7 @@ export class SchemaLogService implements SchemaLog {
     call: Call<never>,
     onResponse: (response: LeaderResponse) => void,
   ): void {
-    const { options, ports, image, addressOf } = this.#options;
+    const { options, ports, addressOf } = this.#options;
     if (this.#isStopped) return;
     const { leader, leaderEpoch } = partitions[0]!;
     if (leader === NO_LEADER) return call.retry("its partition has no leader");
@@ -231,12 +225,9 @@ export class SchemaLogService implements SchemaLog {
       else call.retry(message, status === STATUS.inDoubt);
     };
     if (leader === options.nodeId) return this.#serveLocally(request, onResult);
-    // A peer request stores nothing new, so it need not wait until the upgrade is finalized.
-    const featureLevel = pendingUpgrade(image())?.level ?? image().featureLevel;
-    if (featureLevel < SCHEMA_LOG.level) return call.retry("not all nodes have been upgraded");
     const address = addressOf(leader);
     if (address === undefined) call.retry(`the address of node ${leader} is not known`);
-    else sendPeerRequest(SCHEMA_LOG, { ...ports, featureLevel }, address, request, onResult);
+    else sendPeerRequest(SCHEMA_LOG, ports, address, request, onResult);
   }
 
   /** Local calls are encoded too, so that a page never shares memory with the log. */

@@ -1,7 +1,7 @@
 /** What the schema registry requires of its topic. */
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import type { TopicImage } from "../metadata/index.ts";
-import { LEVELS, SCHEMAS_TOPIC, schemaHistoryOf, topicNamed } from "../metadata/index.ts";
+import { SCHEMAS_TOPIC, topicNamed } from "../metadata/index.ts";
 import { type PartitionConfig, type PartitionServices, partitionConfig } from "../partitions/index.ts";
 
 /** Returns why the topic's partitions cannot hold the log, or null if they can. */
@@ -21,22 +21,9 @@ export function checkConfig({ retention, scheduleTarget }: PartitionConfig): str
   return `topic ${SCHEMAS_TOPIC} must not delete records by age or size; set cleanup.policy=compact on it`;
 }
 
-/** Why a log that has lost records is read-only while the metadata cannot record the highest id. */
-export const UNKNOWN_IDS: string =
-  `topic ${SCHEMAS_TOPIC} may have lost records, and below feature level ${LEVELS.schemaIds} their ids could be ` +
-  "issued again; finish the upgrade (chronik features finalize), and import any lost schemas with their ids before " +
-  "clients register new ones";
-
-/** Returns why appends are rejected until an operator acts, or null. Only a replica knows if the log was trimmed. */
-export function findTopicProblem({
-  config,
-  replicas,
-  image,
-}: Pick<PartitionServices, "config" | "replicas" | "image">): string | null {
+/** Returns why appends are rejected until an operator acts, or null. */
+export function findTopicProblem({ config, image }: Pick<PartitionServices, "config" | "image">): string | null {
   const topic = topicNamed(image(), SCHEMAS_TOPIC);
   if (topic === undefined) return null;
-  const isTrimmed = (replicas.partition(topic.topicId, 0)?.replica.logStartOffset ?? 0) > 0;
-  const hasLostRecords = isTrimmed || schemaHistoryOf(topic) !== topic.topicId;
-  const lacksIds = hasLostRecords && image().featureLevel < LEVELS.schemaIds;
-  return checkPartitionCount(topic) ?? checkConfig(partitionConfig(config, topic)) ?? (lacksIds ? UNKNOWN_IDS : null);
+  return checkPartitionCount(topic) ?? checkConfig(partitionConfig(config, topic));
 }

@@ -67,7 +67,7 @@ export interface ShareStateStore {
    * Creates or resets the state. Repeating a call that has taken effect changes nothing. Fails with FENCED_STATE_EPOCH
    * if the stored state epoch is higher, and with UNKNOWN_TOPIC_OR_PARTITION if the topic does not exist.
    *
-   * @param state Has batches only for a restored topic. They require feature level `recovery`.
+   * @param state Has batches only for a restored topic.
    */
   initialize(
     key: SharePartitionKey,

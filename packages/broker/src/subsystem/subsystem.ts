@@ -44,7 +44,7 @@ export interface Subsystem {
   whileServing?(lifetime: Lifetime): void;
   /**
    * Each time that the node leads the metadata log and has applied all earlier entries, until it loses that role. The
-   * node may not be registered yet, and a successor may already exist.
+   * feature level is at least `LEVELS.oldest`. The node may not be registered yet, and a successor may already exist.
    */
   whileController?(lifetime: Lifetime): void;
 }

@@ -1,4 +1,3 @@
-import { LEVELS } from "../metadata/index.ts";
 import { type AddPartitions, type ReplicaServices, readLostMarkers } from "../partitions/index.ts";
 import { TransactionPartitions } from "./delivery/add-partitions.ts";
 import { DeletedOutcomes } from "./delivery/deleted-outcomes.ts";
@@ -74,8 +73,7 @@ export function linkTransactions(
       logger,
       transactions: local,
       outcomes,
-      logEndOffsets: (led) =>
-        image().featureLevel < LEVELS.safeRecovery ? [] : led.map((at) => endPosition(at)?.offset ?? -1),
+      logEndOffsets: (led) => led.map((at) => endPosition(at)?.offset ?? -1),
       markers: new MarkerReceiver({ timers, leadingEpoch, local: partitions }),
     }),
   };

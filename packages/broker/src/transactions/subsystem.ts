@@ -5,7 +5,7 @@ import {
   internalTopicDirectory,
   internalTopicLog,
 } from "../coordinator/index.ts";
-import { OFFSETS_TOPIC, TRANSACTION_VERSION, TRANSACTIONS_TOPIC, topicNamed } from "../metadata/index.ts";
+import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC, topicNamed } from "../metadata/index.ts";
 import type { ReplicaServices } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import type { Subsystem } from "../subsystem/index.ts";
@@ -76,7 +76,6 @@ function makeCoordinator(
       allocateProducerId: (done) => producerIds.allocate(done),
       uncleanElectionEpoch: (partition) =>
         topicNamed(image(), TRANSACTIONS_TOPIC)?.partitions[partition]?.unclean?.last?.leaderEpoch,
-      transactionVersion: () => TRANSACTION_VERSION.finalizedAt(image().featureLevel),
     },
     directory,
     groups: internalTopicDirectory(services, OFFSETS_TOPIC),

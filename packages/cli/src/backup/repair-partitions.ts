@@ -32,15 +32,9 @@ export interface PartitionRepair {
 /**
  * Returns the partitions of the named topics, or of all topics if none is named. Of a deleted topic, that is only the
  * first.
- *
- * @param keepsDeleted Whether deleted topics wait for the backup at the cluster's feature level.
  */
-export async function findRepairs(
-  cluster: Cluster,
-  names: readonly string[],
-  keepsDeleted: boolean,
-): Promise<PartitionRepair[]> {
-  const waiting = keepsDeleted ? await listDeletedTopics(cluster) : [];
+export async function findRepairs(cluster: Cluster, names: readonly string[]): Promise<PartitionRepair[]> {
+  const waiting = await listDeletedTopics(cluster);
   const deleted = waiting.filter(({ topic }) => names.length === 0 || names.includes(topic));
   for (const name of names) if (!deleted.some(({ topic }) => topic === name)) await findPartitions(cluster, name);
   const listsAll = names.length === 0 || deleted.length > 0;

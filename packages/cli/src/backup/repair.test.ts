@@ -2,8 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { LEVELS } from "@chronik/broker/internal";
-import { apiVersions, errorCodes, type RequestOf } from "@chronik/kafka-protocol";
+import { errorCodes, type RequestOf } from "@chronik/kafka-protocol";
 import { createRestorePoint, discardDeletedTopics, type repairBackup } from "@chronik/kafka-protocol/internal";
 import { beforeEach, expect, test, vi } from "vitest";
 import { type RepairFlags, repairCluster } from "./repair.ts";
@@ -37,22 +36,20 @@ interface Scenario {
   readonly leaders?: readonly number[];
   /** What the user types. Without it, there is no terminal. */
   readonly reply?: string;
-  readonly level?: number;
   /** The names of the deleted topics that wait for the backup, which are also their ids. */
   readonly deleted?: readonly string[];
 }
 
 function fixture(scenario: Scenario = {}) {
-  const { repair = damaged, point = () => ({}), leaders = [1, 1], reply, level = LEVELS.recovery, deleted } = scenario;
+  const { repair = damaged, point = () => ({}), leaders = [1, 1], reply, deleted } = scenario;
   const repairs: RepairRequest[] = [];
   const points: boolean[] = [];
   const partitions = leaders.map((leaderId, partitionIndex) => ({ leaderId, partitionIndex }));
   const cluster = {
     describe: async () => ({ topics: [{ name: "orders", topicId: "id", partitions }] }),
     async request(_to: unknown, api: unknown, request: RepairRequest & { full: boolean }) {
-      if (api === apiVersions) return { ...OK, finalizedFeaturesEpoch: level, supportedFeatures: [] };
       if (api === discardDeletedTopics) {
-        expect([level, request]).toEqual([LEVELS.recovery, { topicIds: [] }]);
+        expect(request).toEqual({ topicIds: [] });
         return { ...OK, remaining: (deleted ?? []).map((topic) => ({ topic, topicId: topic })) };
       }
       if (api === createRestorePoint) {
@@ -90,13 +87,6 @@ test("prints what is repaired and lost, records the gaps under a new id once con
   expect(withGaps()).toMatchObject([{ partition: 1, dryRun: false, gaps: [range(10, 20)] }]);
   expect(new Set(repairs.map(({ id }) => id)).size).toBe(3);
   expect(points).toEqual([false]);
-});
-
-test("does not advise to acknowledge a gap at a feature level that records no loss", async () => {
-  const { run, printed } = fixture({ level: LEVELS.recovery - 1 });
-  expect(await run({ yes: true })).toBe(0);
-  expect(printed).toContain("orders-1: recorded offsets 10 to 19 as a gap");
-  expect(printed.join()).not.toContain("acknowledge");
 });
 
 test("repairs all partitions of a deleted topic that waits for the backup", async () => {

@@ -1,13 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { type OffsetRange, timeText } from "@chronik/backup";
 import { parseStoreUrl } from "@chronik/backup/node";
-import { LEVELS } from "@chronik/broker/internal";
-import { type Cluster, keyOf, withRetries } from "@chronik/client";
+import { type Cluster, keyOf } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
 import { LOST_BACKUPS_MAX } from "@chronik/kafka-protocol/internal";
 import { type ConfirmFlags, confirm, type Terminal } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
-import { readLevels } from "../features/feature-level.ts";
 import { note } from "../note.ts";
 import { type JsonFlag, type Output, printOutcome } from "../output.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
@@ -61,8 +59,7 @@ export async function repairCluster(
 ): Promise<number> {
   const dryRun = flags.dryRun === true;
   const lostBackups = lostBackupsOf(flags);
-  const hasRecovery = (await withRetries(() => readLevels(cluster, "any"))).level >= LEVELS.recovery;
-  const partitions = await findRepairs(cluster, flags.topic, hasRecovery);
+  const partitions = await findRepairs(cluster, flags.topic);
   const checked = await checkResumably(cluster, partitions, flags, lostBackups);
   const found = findingLines(checked, dryRun);
   const lost = lostOffsets(checked);
@@ -90,9 +87,8 @@ export async function repairCluster(
   if (pointFailure !== null) lines.push(`cannot store a restore point: ${pointFailure}`);
   const all = counted(repairs.length, "partition");
   if (left > 0) lines.push(`the backup is DAMAGED or unchecked in ${left} of ${all}`);
-  // Below that level, and in a deleted topic, a gap opens no loss that could be acknowledged.
-  if (hasRecovery && repairs.some(({ recorded, isDeleted }) => recorded.length > 0 && !isDeleted))
-    lines.push(AFTER_GAPS);
+  // In a deleted topic, a gap opens no loss that could be acknowledged.
+  if (repairs.some(({ recorded, isDeleted }) => recorded.length > 0 && !isDeleted)) lines.push(AFTER_GAPS);
   if (intact) lines.push(`the backup of ${all} has no damage left`);
   if (dryRun) lines.push(DRY_RUN);
   const findings = repairs.filter((repair) => findingLines([repair], dryRun).length > 0);

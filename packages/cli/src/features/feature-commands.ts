@@ -6,7 +6,7 @@ import { readMembers } from "../members/members.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { table } from "../table.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
-import { HOLD, LEVEL_FEATURE, readHold, readLevels, UNREPORTED_LEVEL_MAX } from "./feature-level.ts";
+import { HOLD, LEVEL_FEATURE, readHold, readLevels } from "./feature-level.ts";
 
 const CLUSTER = { type: "cluster" } as const;
 /** Kafka's upgrade type. */
@@ -93,8 +93,7 @@ async function readFeatures(cluster: Cluster): Promise<Features> {
       try {
         const { level, supported } = await readLevels(cluster, nodeId);
         featureLevel = Math.max(featureLevel, level);
-        // A running node supports at least the cluster's level.
-        return { nodeId, state, supportedLevel: supported ?? (level === UNREPORTED_LEVEL_MAX ? level : null) };
+        return { nodeId, state, supportedLevel: supported };
       } catch (error) {
         if (!(error instanceof ClientError) || error.code === "REFUSED") throw error;
         return { nodeId, state: "down", supportedLevel: null };

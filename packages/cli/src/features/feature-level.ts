@@ -6,9 +6,6 @@ export const LEVEL_FEATURE = "chronik.feature.level";
 /** The cluster-wide setting that holds the level, whatever its value. */
 export const HOLD = "feature.level.hold";
 
-/** The feature level of the last release that does not report {@link LEVEL_FEATURE}. */
-export const UNREPORTED_LEVEL_MAX = 17;
-
 const SOFTWARE = { clientSoftwareName: "chronik", clientSoftwareVersion: "1" };
 
 export interface Levels {

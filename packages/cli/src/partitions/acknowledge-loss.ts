@@ -1,7 +1,7 @@
 import { acknowledgeListedLosses, ClientError, keyOf, listLosses, type RecordLoss } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 import { selectPartitions } from "../balance/selection.ts";
-import { type ConfirmFlags, confirm } from "../confirm.ts";
+import type { ConfirmFlags } from "../confirm.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
@@ -26,7 +26,7 @@ export async function acknowledgeLoss(
   };
   return withAdminCluster(flags, async (cluster) => {
     const isSelected = await selectPartitions(cluster, topic, numbers);
-    const { losses, finalizesUpgrade } = await listLosses(cluster);
+    const losses = await listLosses(cluster);
     const selected = losses.filter(isSelected);
     if (selected.length === 0) {
       note(`no ${flags.all ? "" : "selected "}partition has an unacknowledged loss`);
@@ -36,7 +36,6 @@ export async function acknowledgeLoss(
       for (const loss of selected) print(loss, "would acknowledge", "wouldAcknowledge");
       return 0;
     }
-    if (finalizesUpgrade) await confirm("Finalize the upgrade, so that it cannot be rolled back?", flags);
     const failures = new Failures();
     for await (const { loss, result } of acknowledgeListedLosses(cluster, selected)) {
       const name = keyOf(loss);

@@ -20,10 +20,10 @@ export interface LossOutcome {
 /** The most that a broker accepts in one request. */
 const LOSSES_AT_ONCE = 10_000;
 
-/** Also returns whether an acknowledgment would finalize an upgrade. */
-export async function listLosses(cluster: Cluster): Promise<{ losses: RecordLoss[]; finalizesUpgrade: boolean }> {
-  const { remaining, finalizesUpgrade } = await send(cluster, []);
-  return { losses: [...remaining].sort(comparePartitions), finalizesUpgrade };
+/** Returns the losses that have not been acknowledged. */
+export async function listLosses(cluster: Cluster): Promise<RecordLoss[]> {
+  const { remaining } = await send(cluster, []);
+  return remaining.toSorted(comparePartitions);
 }
 
 /** Acknowledges losses that {@link listLosses} has returned, and none that has happened since. */

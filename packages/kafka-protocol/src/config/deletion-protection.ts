@@ -5,6 +5,6 @@
 export const DELETION_PROTECTION = "deletion.protection.enable";
 
 /** Returns the advice that ends every message about a protected topic. */
-export function howToUnprotect(topic: string, first = "first"): string {
-  return `to allow this, ${first} run: chronik topics alter ${topic} --config ${DELETION_PROTECTION}=false`;
+export function howToUnprotect(topic: string): string {
+  return `to allow this, first run: chronik topics alter ${topic} --config ${DELETION_PROTECTION}=false`;
 }

@@ -21,7 +21,7 @@ export const acknowledgeLosses = defineOperation({
     /** What this request has acknowledged. It omits a partition that has had another loss, or has none left. */
     acknowledged: array({ of: loss }),
     remaining: array({ of: loss }),
-    /** Whether the cluster's feature level has to rise for an acknowledgment, which prevents a rollback. */
+    /** Always false. It remains for the encoding. */
     finalizesUpgrade: bool(),
   },
 });

@@ -30,7 +30,7 @@ it.each([
 });
 
 it("acks=1 needs min.insync.replicas, from the finalization of the upgrade on", () => {
-  const release = vi.spyOn(levels, "FEATURE_LEVEL", "get").mockReturnValue(levels.LEVELS.recovery);
+  const release = vi.spyOn(levels, "FEATURE_LEVEL", "get").mockReturnValue(levels.LEVELS.oldest);
   const { world, client, send } = setUp({ "min.insync.replicas": "3" });
   const { cluster } = world;
   release.mockRestore();

@@ -1,38 +1,36 @@
 /**
- * Upgrades and rollbacks, with and without a hold on the feature level. The older release is this code with a lower `FEATURE_LEVEL`, which
- * is what it advertises and the highest level of metadata that it reads.
+ * Upgrades and rollbacks, with and without a hold on the feature level. The older release is this code with a lower
+ * `FEATURE_LEVEL`, which is what it advertises and the highest level of metadata that it reads.
  *
  * @module-tag long
  */
+
 import { recoverQuorum } from "@chronik/broker/recovery";
 import {
   alterConfigs,
-  createPartitions,
   createTopics,
-  deleteTopics,
   describeConfigs,
   errorCodes,
   incrementalAlterConfigs,
-  shareGroupHeartbeat,
   updateFeatures,
 } from "@chronik/kafka-protocol";
-import { acknowledgeLosses, describeHealth } from "@chronik/kafka-protocol/internal";
+import { describeHealth } from "@chronik/kafka-protocol/internal";
 import { SMALL_STORAGE } from "@chronik/simulator/internal";
+import { sleep } from "@chronik/wal/internal";
 import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { describe, expect, it, vi } from "vitest";
-import { FeatureUpgrade } from "../../../broker/src/controller/duties/feature-upgrade.ts";
+import * as upgrades from "../../../broker/src/controller/duties/feature-upgrade.ts";
 import * as levels from "../../../broker/src/metadata/feature-level.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
-const OLD: number = levels.LEVELS.shareGroups;
+const OLD: number = levels.LEVELS.oldest;
 const NEW = levels.FEATURE_LEVEL;
 const HOLD = "feature.level.hold";
 const TOPIC = 2;
 const BROKER = 4;
-const GROUP = 32;
 const DELAY_MS = 60_000;
-const PROTECTED = { name: "deletion.protection.enable", value: "true" };
+const NEW_SETTING = { name: "leader.only.acks.enable", value: "true" };
 
 interface Setting {
   readonly name: string;
@@ -42,14 +40,8 @@ interface Setting {
 
 const release = { level: NEW };
 
-function setup({
-  held = true,
-  raftSnapshotEntries = 10_000,
-  finalizeDelayMs = DELAY_MS,
-  nodeCount = 3,
-  old = OLD,
-} = {}) {
-  release.level = old;
+function setup({ held = true, raftSnapshotEntries = 10_000, finalizeDelayMs = DELAY_MS, nodeCount = 3 } = {}) {
+  release.level = OLD;
   vi.spyOn(levels, "FEATURE_LEVEL", "get").mockImplementation(() => release.level);
   const knobs = { nodeCount, broker: { finalizeDelayMs }, storage: { ...SMALL_STORAGE, raftSnapshotEntries } };
   const world = new TestCluster({ seed: 1, knobs, keepTrace: true });
@@ -179,8 +171,8 @@ describe("an upgrade without a hold", () => {
     const { world, stop, start, expectLevel } = upgraded({ nodeCount });
     world.queue.runFor(0.7 * DELAY_MS);
     // The older release knows nothing of the stored time.
-    const older = vi.spyOn(FeatureUpgrade.prototype, "start");
-    if (ids.length === nodeCount) older.mockImplementation(() => {});
+    const older = vi.spyOn(upgrades, "finalizeUpgrades");
+    if (ids.length === nodeCount) older.mockImplementation(() => sleep(0));
     stop(...ids);
     start(OLD, ...ids);
     stop(...ids);
@@ -204,43 +196,25 @@ describe("an upgrade without a hold", () => {
   });
 
   it("is finalized by a request that uses a new feature, which succeeds", () => {
-    const { world, client, alter, expectLevel } = upgraded();
-    expect(alter(TOPIC, "t", PROTECTED)).toBe(errorCodes.NONE);
-    const deletion = client.request(1, deleteTopics, { topics: [{ name: "t" }], timeoutMs: 5000 })!;
-    expect(deletion.responses[0]!.errorCode).toBe(errorCodes.POLICY_VIOLATION);
+    const { world, alter, expectLevel } = upgraded();
+    expect(alter(TOPIC, "t", NEW_SETTING)).toBe(errorCodes.NONE);
     expectLevel(NEW);
-    expect(JSON.stringify(world.trace.lines())).toContain(`a request used the setting ${PROTECTED.name}`);
+    expect(JSON.stringify(world.trace.lines())).toContain(`a request used the setting ${NEW_SETTING.name}`);
   });
 
-  it("is finalized by a new topic, a group configuration or a share consumer that needs it", () => {
-    const topics = [{ name: "u", numPartitions: 1, replicationFactor: 3, configs: [PROTECTED] }];
-    const member = { groupId: "g", memberId: "m", memberEpoch: 0, subscribedTopicNames: ["t"] };
-    const uses: [(scene: ReturnType<typeof upgraded>) => number, number][] = [
-      [({ client }) => client.request(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode, 0],
-      [({ alter }) => alter(GROUP, "g", { name: "share.auto.offset.reset", value: "earliest" }), 0],
-      // The group has no coordinator yet, which clients retry.
-      [({ client }) => client.request(1, shareGroupHeartbeat, member)!.errorCode, errorCodes.NOT_COORDINATOR],
-    ];
-    for (const [use, errorCode] of uses) {
-      const scene = upgraded({ old: levels.LEVELS.safeRecovery });
-      expect(use(scene)).toBe(errorCode);
-      scene.expectLevel(NEW);
-    }
-  });
-
-  it("is not finalized by the settings that declare a queue", () => {
-    const { alter, rollBack } = upgraded();
-    expect(alter(TOPIC, "t", { name: "chronik.queue.enable", value: "true" })).toBe(errorCodes.INVALID_CONFIG);
-    expect(alter(GROUP, "t", { name: "chronik.queue.topics", value: "t" })).toBe(errorCodes.INVALID_CONFIG);
-    rollBack();
+  it("is finalized by a new topic that needs it", () => {
+    const { client, expectLevel } = upgraded();
+    const topics = [{ name: "u", numPartitions: 1, replicationFactor: 3, configs: [NEW_SETTING] }];
+    expect(client.request(1, createTopics, { topics, timeoutMs: 5000 })!.topics[0]!.errorCode).toBe(errorCodes.NONE);
+    expectLevel(NEW);
   });
 
   it("is not finalized by a validation, an invalid request, or a change of the controller's state", () => {
     const { client, alter, rollBack } = upgraded();
-    expect(alter(TOPIC, "t", PROTECTED, true)).toBe(errorCodes.NONE);
-    expect(alter(TOPIC, "t", { ...PROTECTED, value: "perhaps" })).toBe(errorCodes.INVALID_CONFIG);
-    expect(alter(TOPIC, "missing", PROTECTED)).toBe(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
-    expect(alter(TOPIC, "t", { ...PROTECTED, configOperation: 1 })).toBe(errorCodes.NONE);
+    expect(alter(TOPIC, "t", NEW_SETTING, true)).toBe(errorCodes.NONE);
+    expect(alter(TOPIC, "t", { ...NEW_SETTING, value: "perhaps" })).toBe(errorCodes.INVALID_CONFIG);
+    expect(alter(TOPIC, "missing", NEW_SETTING)).toBe(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+    expect(alter(TOPIC, "t", { ...NEW_SETTING, configOperation: 1 })).toBe(errorCodes.NONE);
     expect(alter(BROKER, "", { name: "feature.level.request", value: `${NEW} x` })).toBe(errorCodes.INVALID_REQUEST);
     expect(alter(BROKER, "", { name: HOLD, value: null, configOperation: 1 })).toBe(errorCodes.NONE);
     const resources = [{ resourceType: BROKER, resourceName: "", configurationKeys: null }];
@@ -252,7 +226,7 @@ describe("an upgrade without a hold", () => {
     const { world, alter, stop, start, rollBack } = upgraded();
     stop(3);
     world.queue.runFor(3000);
-    expect(alter(TOPIC, "t", PROTECTED)).toBe(errorCodes.INVALID_CONFIG);
+    expect(alter(TOPIC, "t", NEW_SETTING)).toBe(errorCodes.INVALID_CONFIG);
     start(NEW, 3);
     rollBack();
   });
@@ -349,47 +323,4 @@ describe("a held feature level", () => {
     expect(configure("cluster.expected.size", "3", "1").errorMessage).toContain("cannot be set for one node");
     expectLevel(OLD);
   });
-
-  it("keeps deletion protection out of the metadata, but protects the internal topics", () => {
-    const { client, restart, rollBack } = setup();
-    restart(NEW, 1, 2, 3);
-    client.createTopic("_schemas");
-    const alter = (resourceName: string, name: string, value: string) => {
-      const resources = [{ resourceType: 2, resourceName, configs: [{ name, configOperation: 0, value }] }];
-      return client.request(1, incrementalAlterConfigs, { resources, validateOnly: false })!.responses[0]!;
-    };
-    expect(alter("t", "retention.ms", "-1").errorCode).toBe(errorCodes.NONE);
-    expect(alter("t", "deletion.protection.enable", "true").errorMessage).toContain("the upgrade is finalized");
-    expect(alter("_schemas", "cleanup.policy", "compact").errorCode).toBe(errorCodes.NONE);
-    const advice = expect.stringContaining("chronik features finalize");
-    const denied = { errorCode: errorCodes.POLICY_VIOLATION, errorMessage: advice };
-    expect(alter("_schemas", "cleanup.policy", "delete")).toMatchObject(denied);
-    const deletion = client.request(1, deleteTopics, { topics: [{ name: "_schemas" }], timeoutMs: 5000 })!;
-    expect(deletion.responses).toMatchObject([denied]);
-    const topics = [{ name: "_schemas", count: 9, assignments: null }];
-    expect(client.request(1, createPartitions, { topics, timeoutMs: 5000 })!.results).toMatchObject([denied]);
-    rollBack();
-  });
-});
-
-it.each([true, false])("acknowledging an earlier loss finalizes the upgrade unless it is held (%s)", (held) => {
-  const old = levels.LEVELS.backup;
-  const { client, alter, restart, expectLevel } = setup({ held, nodeCount: 1, old });
-  expect(alter(TOPIC, "t", { name: "flush.messages", value: "1000" })).toBe(errorCodes.NONE);
-  restart(NEW, 1);
-  const finding = () =>
-    client.request(1, describeHealth, {})!.health!.findings.find(({ kind }) => kind === "lostRecords");
-  expect(finding()).toMatchObject({ isProblem: false, topic: "t" });
-  const { remaining: losses, finalizesUpgrade } = client.request(1, acknowledgeLosses, {})!;
-  const outdated = losses.map((loss) => ({ ...loss, leaderEpoch: loss.leaderEpoch - 1 }));
-  expect([finalizesUpgrade, client.request(1, acknowledgeLosses, { losses: outdated })!.acknowledged]).toEqual([
-    true,
-    [],
-  ]);
-  expectLevel(old);
-  expect(client.request(1, acknowledgeLosses, { losses })).toMatchObject(
-    held ? { errorCode: errorCodes.INVALID_REQUEST } : { acknowledged: losses, remaining: [] },
-  );
-  expectLevel(held ? old : NEW);
-  expect(finding() !== undefined).toBe(held);
 });

@@ -15,8 +15,7 @@ import {
   produce,
 } from "@chronik/kafka-protocol";
 import { type ClusterKnobs, hostOf, oneWay, SMALL_STORAGE, split } from "@chronik/simulator/internal";
-import { describe, expect, it, vi } from "vitest";
-import * as levels from "../../../broker/src/metadata/feature-level.ts";
+import { describe, expect, it } from "vitest";
 import { recordOf, SCHEMAS, SchemaLogCalls, textsOf } from "./testing/schema-log-calls.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
@@ -126,18 +125,6 @@ describe("the _schemas topic", () => {
     expect(log.end(1).logId).not.toBe(before.logId);
     expect(log.append(1, ["c"])).toBe(true);
     expect(log.texts(1)).toEqual(["b", "c"]);
-  });
-
-  it("is read-only after a loss if the feature level cannot record the highest id", () => {
-    vi.spyOn(levels, "FEATURE_LEVEL", "get").mockReturnValue(levels.LEVELS.scheduling);
-    const { log, client, create, configure } = setup({ nodeCount: 1 });
-    create(1, "delete");
-    expect(log.append(1, ["a", "b"])).toBe(true);
-    configure("deletion.protection.enable", "false");
-    const topics = [{ name: SCHEMAS, partitions: [{ partitionIndex: 0, offset: 1 }] }];
-    client.request(1, deleteRecords, { topics, timeoutMs: 5000 });
-    expect(() => log.append(1, ["c"])).toThrow(invalidTopic("finish the upgrade"));
-    expect(log.texts(1)).toEqual(["b"]);
   });
 
   it("keeps its own batch limit if a client created it", () => {

@@ -125,7 +125,7 @@ it("a retention cannot be set dynamically for one node of several", () => {
 });
 
 it("an upgrade announces the new minimum ISR and the safest retention, and applies them when it is finalized", () => {
-  let level: number = levels.LEVELS.recovery;
+  let level: number = levels.LEVELS.oldest;
   vi.spyOn(levels, "FEATURE_LEVEL", "get").mockImplementation(() => level);
   const { world, client, restart, create, described, notes } = setup({});
   create("t", [1, 2]);

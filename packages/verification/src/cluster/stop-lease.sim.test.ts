@@ -6,7 +6,6 @@ import { type ClusterKnobs, hostOf, split } from "@chronik/simulator/internal";
 import { seeds } from "@chronik/testkit/test-size";
 import { SeededRandom } from "@chronik/wal/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import * as levels from "../../../broker/src/metadata/feature-level.ts";
 import { TestClient } from "./testing/test-client.ts";
 import { TestCluster } from "./testing/test-cluster.ts";
 
@@ -227,32 +226,4 @@ it("the lease of a host's first node covers its other nodes", () => {
   world.queue.runFor(1000);
   expect([ask(1).ok, ask(2).ok]).toEqual([true, true]);
   expect(ask(4)).toEqual(heldBy(1));
-});
-
-it.each([true, false])("upgraded nodes exclude each other beside an older node (it controls: %s)", (oldControls) => {
-  let level: number = levels.LEVELS.backup;
-  vi.spyOn(levels, "FEATURE_LEVEL", "get").mockImplementation(() => level);
-  const { world, cluster, queue, askAll, controller, stop, start } = setup(1);
-  // The mocked level applies to all nodes, so node 3 would raise it as the controller.
-  cluster.inspect(3)!.control.featureUpgrade.stop();
-  vi.spyOn(cluster.inspect(3)!.control.featureUpgrade, "start").mockReturnValue();
-  level = levels.LEVELS.safeguards;
-  for (const node of [1, 2]) {
-    stop(node);
-    start(node);
-    queue.runFor(3000);
-  }
-  // An older version does not respond to requests that it does not know.
-  for (const handler of cluster.inspect(3)!.stopping.stopArbiter.peerHandlers)
-    vi.spyOn(handler, "handle").mockReturnValue();
-  const [from, to] = [controller(), oldControls ? 3 : 1];
-  cluster.simNode(from)!.post(() => cluster.inspect(from)!.log.loop.transferLeadership(to));
-  world.until(() => cluster.ids.every((node) => controller(node) === to));
-  queue.runFor(500);
-  expect(cluster.node(1)!.status()!.featureLevel).toBe(levels.LEVELS.backup);
-  expect(
-    askAll([1, 2])
-      .map(({ ok }) => ok)
-      .sort(),
-  ).toEqual([false, true]);
 });

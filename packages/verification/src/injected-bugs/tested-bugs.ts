@@ -478,7 +478,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a removed node stops while its vote is needed",
     package: "broker",
-    find: "      if (this.#options.hasVote()) return this.#recheckLater();\n",
+    find: "      if (this.#options.hasVote()) return this.#retry.start(this.#reconcileAfter(this.#settings.retryDelayMsMin));\n",
     replace: "",
     test: {
       file: "packages/broker/src/controller/duties/registration.test.ts",
@@ -488,8 +488,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "canceling a reassignment leaves fewer replicas than acknowledged a record",
     package: "broker",
-    find: "image.featureLevel >= LEVELS.keepsCopies ? ",
-    replace: "image.featureLevel < 0 ? ",
+    find: 'followsOldRule(image, "keepsOneCopy") ? ',
+    replace: "image.featureLevel >= 0 ? ",
     test: {
       file: "packages/broker/src/metadata/apply/alter-reassignments.test.ts",
       name: "is neither canceled nor retargeted while too few original replicas are in sync",
@@ -588,10 +588,10 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
   {
     name: "a producer is fenced by two epochs at once (KAFKA-19367)",
     package: "broker",
-    find: '    return prepare({ result: "abort", transactionVersion }, situation, current);',
+    find: '  return prepare({ result: "abort", transactionVersion: EPOCH_PER_TRANSACTION }, situation, current);',
     replace:
       "    const raised = { ...current, producerEpoch: current.producerEpoch + 1 };\n" +
-      '    return prepare({ result: "abort", transactionVersion }, situation, raised);',
+      '    return prepare({ result: "abort", transactionVersion: EPOCH_PER_TRANSACTION }, situation, raised);',
     test: {
       file: "packages/broker/src/transactions/coordinator/transitions.test.ts",
       name: "learns that its transaction was aborted, and gets the next epoch",

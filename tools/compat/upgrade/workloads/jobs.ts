@@ -152,8 +152,12 @@ export const delayedJobs: Workload = {
           if (error.code !== "UNSUPPORTED_VERSION" || target.isRestored) throw error;
         });
         if (delayed !== undefined) expectSame("the pending jobs", delayed.sort(), pending.toSorted());
-        const reader = openQueue(context, topic, target);
-        expectSame("the cron schedule", await yearly(reader).finally(() => reader.close()), schedule);
+        // The first client with schedules lists them with a request that only its own release understands.
+        const brokers = [...target.brokers];
+        const reader =
+          delayed === undefined ? openQueue(context, topic, target) : new Library.Queue<string>(topic, { brokers });
+        const found = Object.entries((await yearly(reader).finally(() => reader.close())) ?? {});
+        expectSame("the cron schedule", Object.fromEntries(found.filter(([name]) => name in schedule!)), schedule);
       },
       async finish() {
         for (const id of pending) expectSame(`whether job "${id}" is pending`, await queue.cancel(id), true);

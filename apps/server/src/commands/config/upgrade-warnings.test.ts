@@ -15,10 +15,10 @@ it("announces the admin token and the registry's TLS to a secured node, until th
     "sasl.enabled.mechanisms=SCRAM-SHA-256",
     "chronik.schema.registry.listener=8081",
   ];
-  expect(warningsAt(LEVELS.recovery, ...secured)).toEqual([
+  expect(warningsAt(LEVELS.oldest, ...secured)).toEqual([
     expect.stringContaining("https://"),
     expect.stringContaining("chronik.admin.token"),
   ]);
   expect(warningsAt(LEVELS.safeDefaults, ...secured)).toEqual([]);
-  expect(warningsAt(LEVELS.recovery)).toEqual([]);
+  expect(warningsAt(LEVELS.oldest)).toEqual([]);
 });

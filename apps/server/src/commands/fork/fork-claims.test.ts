@@ -1,13 +1,12 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { LEVELS } from "@chronik/broker/internal";
 import { expect, it, onTestFinished } from "vitest";
 import { readForkSchemaId } from "../../data-dir/fork-schema-ids.ts";
 import { brokerLog } from "../../schema-registry/broker-log.ts";
 import { assignSchemaIds } from "./fork-claims.ts";
 
-const IMAGE = { featureLevel: LEVELS.recovery, highestSchemaId: 7 };
+const IMAGE = { highestSchemaId: 7 };
 
 function createDirectory(): string {
   const path = mkdtempSync(join(tmpdir(), "chronik-fork-ids-"));
@@ -27,12 +26,9 @@ it("gives the directories of a fork one range of schema ids, which a repetition 
   expect(readForkSchemaId(paths[0]!, "other")).toBeUndefined();
 });
 
-it.each([
-  [{ ...IMAGE, featureLevel: LEVELS.recovery - 1 }, [expect.stringContaining("repeats the original's new schema ids")]],
-  [{ featureLevel: LEVELS.recovery }, []],
-])("writes nothing for %j", (image, lines) => {
+it("writes nothing for a cluster without schemas", () => {
   const path = createDirectory();
-  expect([assignSchemaIds(new Map([[path, image]]), "drill"), readdirSync(path)]).toEqual([lines, []]);
+  expect([assignSchemaIds(new Map([[path, {}]]), "drill"), readdirSync(path)]).toEqual([[], []]);
 });
 
 it.each(["", "99999999999 drill\n"])("rejects the file %j", (text) => {

@@ -2,7 +2,7 @@
 import { hostname } from "node:os";
 import { holdForFork, randomStart } from "@chronik/backup";
 import { withStore } from "@chronik/backup/node";
-import { LEVELS, type MetadataImage, storedImage } from "@chronik/broker/internal";
+import { type MetadataImage, storedImage } from "@chronik/broker/internal";
 import { nodeRandom } from "@chronik/broker/node";
 import { nodeClock } from "@chronik/common";
 import { nodeDisk } from "@chronik/wal/node";
@@ -12,10 +12,6 @@ import { readForkSchemaId, writeForkSchemaId } from "../../data-dir/fork-schema-
 const RANDOM_IDS =
   "Warning: the copy's new schema ids continue at a random number, so it is unlikely but not impossible that another " +
   "copy or a restore issues them too.";
-const SAME_IDS = `Warning: below feature level ${LEVELS.recovery}, the copy repeats the original's new schema ids.`;
-const SAME_BACKUP =
-  `Warning: below feature level ${LEVELS.recovery}, copies with the same cluster id share one backup, and can delete ` +
-  "each other's tiered records. Use an id that no other copy of this cluster has.";
 
 /**
  * Gives the directories a fork id and schema ids, and holds the tiered records that they borrow. Returns the lines to
@@ -40,7 +36,7 @@ export async function claimForFork(
       lines.push(`Warning: cannot read the metadata in ${dataDir}, so ${effect}: ${(error as Error).message}`);
     }
   }
-  lines.push(...assignForkIds(dataDirs, [...images.values()], clusterId));
+  assignForkIds(dataDirs, clusterId);
   rename();
   lines.push(...assignSchemaIds(images, clusterId));
   for (const [dataDir, image] of images) {
@@ -50,20 +46,12 @@ export async function claimForFork(
   return new Set(lines);
 }
 
-/** A directory keeps the id that it has, because it may name a hold. Returns the lines to print. */
-export function assignForkIds(
-  dataDirs: readonly string[],
-  images: readonly Pick<MetadataImage, "featureLevel" | "backupHead">[],
-  clusterId: string,
-): string[] {
-  if (images.length > 0 && images.every(({ featureLevel }) => featureLevel < LEVELS.recovery)) {
-    return images.some(({ backupHead }) => backupHead !== undefined) ? [SAME_BACKUP] : [];
-  }
+/** A directory keeps the id that it has, because it may name a hold. */
+export function assignForkIds(dataDirs: readonly string[], clusterId: string): void {
   const known = dataDirs.map((dataDir) => readForkId(dataDir, clusterId));
   const id = known.find((each) => each !== undefined) ?? nodeRandom.uuid().slice(0, FORK_ID_LENGTH);
   for (const [index, dataDir] of dataDirs.entries())
     if (known[index] === undefined) writeForkId(dataDir, clusterId, id);
-  return [];
 }
 
 /**
@@ -73,12 +61,11 @@ export function assignForkIds(
  * @param images By data directory.
  */
 export function assignSchemaIds(
-  images: ReadonlyMap<string, Pick<MetadataImage, "featureLevel" | "highestSchemaId">>,
+  images: ReadonlyMap<string, Pick<MetadataImage, "highestSchemaId">>,
   clusterId: string,
 ): string[] {
   const used = [...images.values()].filter(({ highestSchemaId }) => highestSchemaId !== undefined);
   if (used.length === 0) return [];
-  if (used.every(({ featureLevel }) => featureLevel < LEVELS.recovery)) return [SAME_IDS];
   const highestId = Math.max(...used.map(({ highestSchemaId }) => highestSchemaId!));
   const [earlier] = [...images.keys()].flatMap((dataDir) => readForkSchemaId(dataDir, clusterId) ?? []);
   const start = earlier ?? randomStart({ clusterId, highestId, random: nodeRandom });

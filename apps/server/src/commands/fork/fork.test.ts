@@ -1,7 +1,6 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { LEVELS } from "@chronik/broker/internal";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { openDataDir } from "../../data-dir/data-dir.ts";
@@ -49,24 +48,17 @@ it("completes an interrupted run, and can be repeated", async () => {
 
 it("gives copies with the same cluster id different fork ids, which a repeated run keeps", async () => {
   const paths = [await createDataDir("one", 1), await createDataDir("two", 2), await createDataDir("other", 1)];
-  const images = [{ featureLevel: LEVELS.recovery }];
   const forkIds = (clusterId = "drill") => paths.map((path) => readForkId(path, clusterId));
-  assignForkIds(paths.slice(0, 2), images, "drill");
-  assignForkIds(paths.slice(2), images, "drill");
+  assignForkIds(paths.slice(0, 2), "drill");
+  assignForkIds(paths.slice(2), "drill");
   const [first, second, other] = forkIds();
   expect([second, other]).toEqual([first, expect.not.stringMatching(first!)]);
-  assignForkIds(paths, images, "drill");
+  assignForkIds(paths, "drill");
   expect(forkIds()).toEqual([first, second, other]);
-  assignForkIds(paths, images, "next");
+  assignForkIds(paths, "next");
   expect([forkIds()[0], forkIds("next")[0]]).toEqual([undefined, expect.not.stringMatching(first!)]);
   writeFileSync(join(paths[0]!, "fork-id"), "");
   expect(forkIds).toThrow("is corrupt; delete it");
-});
-
-it("warns of a shared backup below the feature level that separates copies", async () => {
-  const path = await createDataDir("one", 1);
-  const lines = assignForkIds([path], [{ featureLevel: LEVELS.recovery - 1, backupHead: "a.b/points/c" }], "drill");
-  expect([lines, readForkId(path, "drill")]).toEqual([[expect.stringContaining("share one backup")], undefined]);
 });
 
 it("includes the other nodes of a machine", async () => {

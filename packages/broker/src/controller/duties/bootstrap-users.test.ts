@@ -31,15 +31,9 @@ const serve = () => {
   served++;
 };
 
-it("creates the users once the feature level allows it, before clients are served", () => {
-  const { featureLevel } = metadata.image;
-  metadata.cluster.image = { ...metadata.image, featureLevel: 0 };
+it("creates the users before clients are served", () => {
   scope.run(createBootstrapUsers(optionsFor()));
   scope.run(waitForBootstrapUsers(optionsFor()), serve);
-  expect(metadata.proposed).toEqual([]);
-  metadata.change((cluster) => {
-    cluster.image = { ...cluster.image, featureLevel };
-  });
   metadata.reject(7);
   expect([served, hasAdmin()]).toEqual([0, false]);
   time.advance(1000);

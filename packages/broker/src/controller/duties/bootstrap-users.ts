@@ -1,7 +1,7 @@
 import { sleep, type Task } from "@chronik/wal/internal";
 import type { BootstrapUser } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
-import { hasHadUsers, LEVELS, propose, scramChanges, scramCredentialFrom, waitForImage } from "../../metadata/index.ts";
+import { hasHadUsers, propose, scramChanges, scramCredentialFrom, waitForImage } from "../../metadata/index.ts";
 import type { Hashing, Logger } from "../../ports.ts";
 
 const PROPOSAL_TIMEOUT_MS = 5000;
@@ -22,7 +22,6 @@ export interface BootstrapUsersOptions {
  */
 export function* createBootstrapUsers(options: BootstrapUsersOptions): Task {
   const { users, hashing, metadata, logger } = options;
-  yield* waitForImage(metadata, (image) => !areMissing(options) || image.featureLevel >= LEVELS.access);
   while (areMissing(options)) {
     const changes = users.flatMap((user) =>
       scramChanges(user.mechanism, user.name, scramCredentialFrom(hashing!, user.mechanism, user)),

@@ -9,12 +9,11 @@
  * - Both sides use the same measurement, and each transfer strictly enlarges its result. The leadership therefore does
  *   not move back while the network stays the same, and never moves for a node that is frozen, dead, or ignores Raft.
  * - The leader measures last, so that a node that resumes during a round does not look like a cut link.
- * - A voter that does not respond, such as one of an older version, is not chosen.
+ * - A voter that does not respond is not chosen.
  */
 
 import { array, int32, ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { LEVELS } from "../../metadata/index.ts";
 import {
   logMalformed,
   mapMessage,
@@ -52,7 +51,7 @@ const nodeList = mapMessage(
 /** The request lists the nodes to probe, and the response lists the reachable nodes. */
 const REACHABLE_NODES = peerRequest("reachableNodes", nodeList, nodeList);
 
-/** Older versions respond to the clock request too. Any response counts, and must arrive before the caller gives up. */
+/** Any response counts, and must arrive before the caller gives up. */
 const PROBE = { ...CLOCK, response: RAW_BYTES, moreFollow: true, timeoutMs: REACHABLE_NODES.timeoutMs / 3 };
 
 export interface ControllerPlacementOptions {
@@ -177,7 +176,7 @@ export class ControllerPlacement {
   /** Calls `done` with null if the node does not respond in time, or if its response is malformed. */
   #ask<Body, Response>(
     node: NodeId,
-    request: UnsplitPeerRequest<Body, Response> & { readonly level: typeof LEVELS.first },
+    request: UnsplitPeerRequest<Body, Response>,
     body: Body,
     done: (response: Response | null) => void,
   ): void {

@@ -5,8 +5,8 @@
  *
  * Invariants:
  * - At most one proposal is in flight.
- * - Before each request, every unfenced node confirms that it enables the setting. A node that does not respond, such
- *   as one of an older version, prevents the request.
+ * - Before each request, every unfenced node confirms that it enables the setting. A node that does not respond
+ *   prevents the request.
  */
 
 import { errorCodes } from "@chronik/kafka-protocol";
@@ -17,7 +17,6 @@ import {
   byTopic,
   electionConfigs,
   inheritsUncleanDefault,
-  LEVELS,
   type Metadata,
   type MetadataImage,
   NO_LEADER,
@@ -157,7 +156,6 @@ export class DefaultUncleanElections {
 }
 
 function* neededElections(image: MetadataImage): Iterable<Election> {
-  if (image.featureLevel < LEVELS.operations) return;
   for (const topic of image.topics.values()) {
     if (!inheritsUncleanDefault(topic) || electionConfigs(image, topic).has(UNCLEAN_ELECTIONS)) continue;
     const { topicId } = topic;

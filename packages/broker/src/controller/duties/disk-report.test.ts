@@ -1,7 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
-import { LEVELS } from "../../metadata/feature-level.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
 import { DiskReport } from "./disk-report.ts";
 import { FakeLogger, FakeMetadata } from "./testing/fake-metadata.ts";
@@ -98,16 +97,6 @@ describe("disk state reports", () => {
     metadata.commit();
     time.advance(10_000);
     expect(metadata.proposed).toEqual([]);
-  });
-
-  it("waits until all nodes support the command", () => {
-    const { metadata, report, logged } = setup();
-    const { image } = metadata.cluster;
-    metadata.cluster.image = { ...image, featureLevel: LEVELS.keepsCopies };
-    report.changed(true);
-    expect(metadata.proposed).toEqual([]);
-    metadata.change((cluster) => cluster.do({ kind: "setFeatureLevel", level: LEVELS.accidents }));
-    expect(metadata.proposed).toEqual(logged(true));
   });
 
   it("reports nothing after its scope has closed", () => {

@@ -2,7 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
 import type { Metadata, SetDiskFull } from "../../metadata/index.ts";
-import { LEVELS, propose } from "../../metadata/index.ts";
+import { propose } from "../../metadata/index.ts";
 import type { Clock, Logger } from "../../ports.ts";
 
 /**
@@ -97,9 +97,9 @@ export class DiskReport {
   /** Returns null if there is nothing to report. */
   #nextCommand(): SetDiskFull | null {
     const { nodeId, incarnation, metadata } = this.#options;
-    const { nodes, featureLevel } = metadata.image;
+    const { nodes } = metadata.image;
     const node = nodes.get(nodeId);
-    if (node?.incarnation !== incarnation || featureLevel < LEVELS.accidents) return null;
+    if (node?.incarnation !== incarnation) return null;
     const { nodeEpoch, diskFull: reported = false } = node;
     return reported === this.#diskFull ? null : { kind: "setDiskFull", nodeId, nodeEpoch, diskFull: this.#diskFull };
   }

@@ -1,4 +1,5 @@
 import type { PeerStatus, ProposeResult, Status } from "@chronik/raft-core";
+import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import type { MetadataCommand } from "../../metadata/command.ts";
 import { HOLD } from "../../metadata/feature-hold.ts";
@@ -7,10 +8,10 @@ import { ALL_NODES, EMPTY_IMAGE } from "../../metadata/image.ts";
 import { decodeProposal } from "../../metadata/proposal-codec.ts";
 import { TestCluster } from "../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
-import { FeatureUpgrade } from "./feature-upgrade.ts";
+import { finalizeUpgrades } from "./feature-upgrade.ts";
 import { FakeLogger } from "./testing/fake-metadata.ts";
 
-const OLD = LEVELS.shareGroups;
+const OLD = LEVELS.oldest;
 const RAISE = { kind: "setFeatureLevel", level: FEATURE_LEVEL };
 
 function hold(value = "true"): MetadataCommand {
@@ -29,7 +30,7 @@ function setup() {
   /** The entries that are in the log but not applied. */
   const appended: MetadataCommand[] = [];
   const logger = new FakeLogger();
-  new FeatureUpgrade({
+  const task = finalizeUpgrades({
     nodeId: 1,
     incarnation: "1-first",
     metadata: {
@@ -52,16 +53,16 @@ function setup() {
     supportedLevels: () => levels,
     delayMs: 0,
     clock: time,
-    timers: time,
     logger,
-  }).start();
+  });
+  new Scope(time).run(task);
   const commit = () => {
     for (const command of appended.splice(0)) cluster.do(command);
   };
   return { time, cluster, levels, peer, appended, commit, logger };
 }
 
-describe("FeatureUpgrade", () => {
+describe("finalizeUpgrades", () => {
   it.each([OLD, null])("raises the level once, when the last node that supported %s is upgraded", (before) => {
     const { time, cluster, levels, appended, commit, logger } = setup();
     levels.set(3, before);
@@ -94,13 +95,6 @@ describe("FeatureUpgrade", () => {
   it("waits for a node that is connected but silent", () => {
     const { time, peer, appended } = setup();
     peer.recentActive = false;
-    time.advance(10_000);
-    expect(appended).toEqual([]);
-  });
-
-  it("leaves a new cluster to the first node that registers", () => {
-    const { time, cluster, appended } = setup();
-    cluster.image = EMPTY_IMAGE;
     time.advance(10_000);
     expect(appended).toEqual([]);
   });

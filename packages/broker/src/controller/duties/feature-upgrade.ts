@@ -16,7 +16,7 @@
  */
 
 import type { MessageLoop, NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { nextTurn, type Task } from "@chronik/wal/internal";
 import type { ConfigChange, MetadataCommand, MetadataLog, PendingUpgrade } from "../../metadata/index.ts";
 import {
   ALL_NODES,
@@ -25,13 +25,13 @@ import {
   FEATURE_LEVEL,
   hasUpgradeState,
   isHeld,
-  LEVELS,
   pendingUpgrade,
   raiseRequest,
   setPendingUpgrade,
   sharingWouldStopWrites,
+  waitForImage,
 } from "../../metadata/index.ts";
-import type { Clock, Logger, Timers } from "../../ports.ts";
+import type { Clock, Logger } from "../../ports.ts";
 import { commonLevel } from "../quorum/supported-levels.ts";
 
 const CHECK_INTERVAL_MS = 250;
@@ -49,61 +49,46 @@ export interface FeatureUpgradeOptions {
   /** The feature level that each node supports; null if it is unknown. */
   readonly supportedLevels: () => ReadonlyMap<NodeId, number | null>;
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly timers: Timers;
   readonly logger: Logger;
 }
 
-export class FeatureUpgrade {
+export function* finalizeUpgrades(options: FeatureUpgradeOptions): Task {
+  const { metadata } = options;
+  const upgrade = new FeatureUpgrade(options);
+  for (;;) {
+    yield* waitForImage(metadata, () => upgrade.hasWork);
+    // The caller may be inside the Raft message loop.
+    yield* nextTurn();
+    metadata.flush();
+    const checked = metadata.image;
+    upgrade.check();
+    yield* waitForImage(metadata, (image) => image !== checked, CHECK_INTERVAL_MS);
+  }
+}
+
+/** The state of one leadership. */
+class FeatureUpgrade {
   readonly #options: FeatureUpgradeOptions;
-  #timer: TimerHandle | null = null;
-  /** Null unless this node is the leader. */
-  #unsubscribe: (() => void) | null = null;
   /** The raise that this leader has appended and not yet reported. */
   #appended: { readonly level: number; readonly reason: string } | null = null;
   /** When this leader last stored the elapsed time, or took over. */
-  #storedAtMs = 0;
+  #storedAtMs: number;
   /** Whether the stored state is obsolete. Remembered because the registration that shows it is soon replaced. */
   #mustClear = false;
   #hasReportedHold = false;
 
   constructor(options: FeatureUpgradeOptions) {
     this.#options = options;
+    this.#storedAtMs = options.clock.monotonicMs();
   }
 
-  /** Called when this node becomes the Raft leader. */
-  start(): void {
-    const { metadata, timers, clock } = this.#options;
-    this.stop();
-    this.#storedAtMs = clock.monotonicMs();
-    const checkSoon = () => {
-      if (this.#hasWork()) timers.defer(() => this.#check());
-    };
-    this.#unsubscribe = metadata.onChange(checkSoon);
-    checkSoon();
-  }
-
-  stop(): void {
-    this.#unsubscribe?.();
-    this.#unsubscribe = null;
-    this.#timer?.cancel();
-    this.#timer = null;
-    this.#appended = null;
-    this.#mustClear = false;
-    this.#hasReportedHold = false;
-  }
-
-  #hasWork(): boolean {
+  get hasWork(): boolean {
     const { image } = this.#options.metadata;
     return image.featureLevel < FEATURE_LEVEL || hasUpgradeState(image) || this.#appended !== null;
   }
 
-  #check(): void {
-    const { metadata, timers, logger, supportedLevels } = this.#options;
-    metadata.flush();
-    if (this.#unsubscribe === null || !this.#hasWork()) return;
-    // First, because the calls below can end the leadership, which cancels the timer.
-    this.#timer?.cancel();
-    this.#timer = timers.set(CHECK_INTERVAL_MS, () => this.#check());
+  check(): void {
+    const { metadata, logger, supportedLevels } = this.#options;
     const { image } = metadata;
     const { featureLevel } = image;
     if (this.#appended?.level === featureLevel) {
@@ -114,8 +99,7 @@ export class FeatureUpgrade {
     const levels = supportedLevels();
     this.#mustClear ||= this.#isObsolete(levels);
     if (this.#mustClear) return this.#clear();
-    // The first registration of a new cluster sets the level itself.
-    const common = image.nodes.size === 0 ? 0 : commonLevel(levels);
+    const common = commonLevel(levels);
     const pending = pendingUpgrade(image);
     const reason = common > featureLevel ? this.#whyRaise(common, pending) : null;
     if (reason !== null && !isHeld(image)) return this.#raise(common, reason);
@@ -145,8 +129,6 @@ export class FeatureUpgrade {
     const { metadata, delayMs } = this.#options;
     const request = raiseRequest(metadata.image);
     if (request !== null && request.level <= level) return request.reason;
-    // Requests report only the use of later features, and the oldest levels cannot store the delay.
-    if (metadata.image.featureLevel < LEVELS.safeRecovery) return "the cluster was upgraded from a version before 0.2";
     const elapsedMs = pending?.level === level ? this.#elapsedMs(pending) : 0;
     if (elapsedMs < delayMs || sharingWouldStopWrites(metadata.image)) return null;
     return `feature.level.finalize.delay.ms=${delayMs} has passed`;

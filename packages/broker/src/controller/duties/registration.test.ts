@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import type { TopicPartitions } from "../../metadata/command.ts";
-import { FEATURE_LEVEL, LEVELS } from "../../metadata/feature-level.ts";
+import { LEVELS } from "../../metadata/feature-level.ts";
 import { EMPTY_IMAGE, type TopicImage } from "../../metadata/image.ts";
 import { FIRST_PARTITION, registerNode } from "../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
@@ -130,61 +130,17 @@ describe("register", () => {
     expect(metadata.proposed).toMatchObject([{ kind: "registerNode", unsynced: UNSYNCED }]);
   });
 
-  it("waits until the cluster supports shared machines if it shares one", () => {
-    const { time, metadata, logger, registration, events } = setup({ machine: 7 });
-    metadata.cluster.image = { ...metadata.cluster.image, featureLevel: LEVELS.access };
+  it("waits for the migration of old metadata, and explains a long wait", () => {
+    const { time, metadata, logger, registration } = setup();
+    metadata.cluster.image = { ...EMPTY_IMAGE, featureLevel: LEVELS.oldest - 1 };
     metadata.cluster.register(7);
-    registration.register(ENDPOINTS, () => events.push("registered"));
+    registration.register(ENDPOINTS, () => {});
     time.advance(60_000);
     expect(metadata.proposed).toEqual([]);
-    expect(logger.lines).toEqual([
-      "warn a node that shares a machine waits until all nodes of the cluster are upgraded to this version",
-    ]);
-    metadata.propose({ kind: "setFeatureLevel", level: LEVELS.machines }, { timeoutMs: 1 }, () => {});
-    metadata.commit();
-    time.endTurn();
-    expect(metadata.proposed).toMatchObject([{ kind: "registerNode", machine: 7 }]);
-    metadata.commit();
-    time.endTurn();
-    expect(metadata.proposed).toMatchObject([{ kind: "alterNodeConfigs", nodeId: 1 }]);
-    metadata.commit();
-    time.endTurn();
-    expect(events).toEqual(["registered"]);
-    expect(metadata.cluster.node(1).machine).toBe(7);
-  });
-
-  it("first raises a new cluster to this version's feature level", () => {
-    const { time, metadata, registration, events } = setup();
-    metadata.cluster.image = EMPTY_IMAGE;
-    registration.register(ENDPOINTS, () => events.push("registered"));
-    time.endTurn();
-    expect(metadata.proposed).toEqual([{ kind: "setFeatureLevel", level: FEATURE_LEVEL }]);
-    metadata.commit();
-    expect(metadata.proposed).toMatchObject([{ kind: "registerNode" }]);
-    metadata.commit();
-    time.endTurn();
-    expect(events).toEqual(["registered"]);
-  });
-
-  it("sends only supported fields to an older cluster, and the rest after the upgrade", () => {
-    const { time, metadata, registration, events } = setup();
-    metadata.cluster.image = EMPTY_IMAGE;
-    metadata.cluster.register(2);
-    registration.register(ENDPOINTS, () => events.push("registered"));
+    expect(logger.lines).toEqual([expect.stringContaining("a rolling upgrade needs level 26")]);
+    metadata.change((cluster) => cluster.do({ kind: "setFeatureLevel", level: LEVELS.oldest }));
     time.endTurn();
     expect(metadata.proposed).toMatchObject([{ kind: "registerNode" }]);
-    expect(metadata.proposed[0]).not.toHaveProperty("minInsyncReplicas");
-    metadata.commit();
-    time.advance(10_000);
-    expect([metadata.proposed, events]).toEqual([[], ["registered"]]);
-    const { nodeEpoch } = metadata.cluster.node(1);
-    metadata.change((cluster) => cluster.do({ kind: "setFeatureLevel", level: FEATURE_LEVEL }));
-    time.endTurn();
-    expect(metadata.proposed).toMatchObject([{ kind: "registerNode", minInsyncReplicas: 2 }]);
-    metadata.commit();
-    time.advance(10_000);
-    expect(metadata.proposed).toEqual([]);
-    expect(metadata.cluster.node(1)).toMatchObject({ nodeEpoch, minInsyncReplicas: 2 });
   });
 
   it("lists failed replicas", () => {
@@ -391,23 +347,6 @@ describe("stop", () => {
     expect(metadata.proposed).toEqual([]);
     expect(time.timerCount).toBe(0);
     expect(metadata.listenerCount).toBe(0);
-  });
-});
-
-describe("the node's controller address", () => {
-  it("is registered by the same process once the cluster supports it", () => {
-    const { time, metadata, registered } = setup();
-    metadata.cluster.register(2);
-    metadata.cluster.image = { ...metadata.cluster.image, featureLevel: 2 };
-    registered();
-    expect(metadata.cluster.node(1).controller).toBeUndefined();
-    metadata.change((cluster) => cluster.do({ kind: "setFeatureLevel", level: 3 }));
-    time.advance(retryDelayMsMax);
-    expect(metadata.proposed).toMatchObject([{ kind: "registerNode", controller: CONTROLLER }]);
-    metadata.commit();
-    time.advance(60_000);
-    expect(metadata.cluster.node(1).controller).toEqual(CONTROLLER);
-    expect(metadata.proposed).toEqual([]);
   });
 });
 

@@ -4,14 +4,11 @@
  *
  * - in, but not registered, or registered by an earlier incarnation: register
  * - in, but the registration was rejected: fence the earlier incarnation, which may hold an address that another needs
- * - in, and no node is registered: raise the new cluster to this version's feature level
- * - in, but registered at a lower feature level: register again with the newer fields
  * - in, but the metadata lacks the node's current values of the shared settings: state them
  * - in, but fenced: unfence, since a node that can read the image is alive
  * - out, but not fenced: fence, so that leadership moves before the process stops (controlled shutdown)
  *
- * A node that shares a machine with another waits until the feature level supports that. Otherwise both could get
- * replicas of the same partition.
+ * A node waits until the controller has set a feature level at which this version runs (`first-level.ts`).
  *
  * Attempts back off exponentially, so that a node too slow to stay unfenced does not cause constant elections.
  *
@@ -22,7 +19,7 @@
  */
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import type { TimerHandle } from "@chronik/wal";
+import { Scope, sleep, type Task, TaskSlot, waitAtMost } from "@chronik/wal/internal";
 import type { SettingValues } from "../../config/index.ts";
 import type {
   CommandResult,
@@ -34,9 +31,13 @@ import type {
   TopicPartitions,
   UnsyncedReplica,
 } from "../../metadata/index.ts";
-import { FEATURE_LEVEL, isRemoved, LEVELS, missingStatement, storedTopic } from "../../metadata/index.ts";
+import { isRemoved, LEVELS, missingStatement, storedTopic, waitForImage } from "../../metadata/index.ts";
 import type { Address, Clock, Logger, Timers } from "../../ports.ts";
+import { howToMigrate, needsMigration } from "../quorum/earlier-release.ts";
 import { ReplacedError } from "./replaced-error.ts";
+
+/** A controller of this version migrates the metadata well within this time. */
+const MIGRATION_WARNING_MS = 10_000;
 
 export interface RegistrationSettings {
   /** Timeout of one proposal, after which the image is checked again. Default 5000. */
@@ -107,16 +108,15 @@ export class Registration {
   readonly #options: RegistrationOptions;
   readonly #settings: RegistrationSettings;
   readonly #unsubscribe: () => void;
+  readonly #scope: Scope;
+  readonly #retry: TaskSlot;
   #desired: DesiredState = { kind: "none" };
   /** Called when the image matches the desired state. */
   #fulfilled: (() => void) | null = null;
   #seenOwn = false;
   #wasRejected = false;
   #lastKind: MetadataCommand["kind"] | null = null;
-  #shouldLogWait = true;
   #proposing = false;
-  #retry: TimerHandle | null = null;
-  #leaveDeadline: TimerHandle | null = null;
   #delayMs = 0;
   /** No attempt before this. */
   #earliestMs = Number.NEGATIVE_INFINITY;
@@ -124,6 +124,8 @@ export class Registration {
   constructor(options: RegistrationOptions) {
     this.#options = options;
     this.#settings = { ...REGISTRATION_DEFAULTS, ...options.settings };
+    this.#scope = new Scope(options.timers);
+    this.#retry = new TaskSlot(this.#scope);
     this.#unsubscribe = options.metadata.onChange(() => this.#reconcileLater());
   }
 
@@ -134,6 +136,7 @@ export class Registration {
    */
   register(endpoints: readonly Endpoint[], done: () => void): void {
     this.#want({ kind: "in", endpoints }, done);
+    this.#scope.run(this.#warnOfMissingMigration());
   }
 
   /**
@@ -141,13 +144,10 @@ export class Registration {
    * with `false` after `timeoutMs`.
    */
   leave({ timeoutMs }: { readonly timeoutMs: number }, done: (left: boolean) => void): void {
-    this.#leaveDeadline = this.#options.timers.set(timeoutMs, () => {
+    const leaving = waitAtMost(timeoutMs, false, (left) => this.#want({ kind: "out" }, () => left(true)));
+    this.#scope.run(leaving, (hasLeft) => {
       this.stop();
-      done(false);
-    });
-    this.#want({ kind: "out" }, () => {
-      this.stop();
-      done(true);
+      done(hasLeft);
     });
   }
 
@@ -156,16 +156,13 @@ export class Registration {
     this.#unsubscribe();
     this.#desired = { kind: "none" };
     this.#fulfilled = null;
-    this.#retry?.cancel();
-    this.#leaveDeadline?.cancel();
+    this.#scope.close();
   }
 
   #want(desired: DesiredState, fulfilled: () => void): void {
     this.#desired = desired;
     this.#fulfilled = fulfilled;
     // Earlier backoff does not delay a new desired state.
-    this.#retry?.cancel();
-    this.#retry = null;
     this.#earliestMs = Number.NEGATIVE_INFINITY;
     this.#reconcileLater();
   }
@@ -179,7 +176,7 @@ export class Registration {
     if (this.#desired.kind === "none") return;
     const { nodeId, incarnation, metadata, onRemoved } = this.#options;
     if (this.#desired.kind === "in" && isRemoved(metadata.image, this.#options)) {
-      if (this.#options.hasVote()) return this.#recheckLater();
+      if (this.#options.hasVote()) return this.#retry.start(this.#reconcileAfter(this.#settings.retryDelayMsMin));
       this.stop();
       onRemoved();
       return;
@@ -191,43 +188,36 @@ export class Registration {
       this.#replaced(node);
       return;
     }
-    if (this.#proposing || this.#retry !== null || this.#mustWait()) return;
+    if (this.#proposing) return;
+    if (metadata.image.featureLevel < LEVELS.oldest) {
+      // This process has not registered, so it has nothing to hand over.
+      if (this.#desired.kind === "out") this.#fulfill();
+      return;
+    }
     if (this.#desired.kind === "in" && !own && this.#options.mayRegister?.() === false) return this.stop();
     const command = this.#missing(node, own);
     if (command === null) this.#fulfill();
     else this.#attempt(command);
   }
 
-  #mustWait(): boolean {
-    const { machine, metadata, logger, nodeId } = this.#options;
-    const { featureLevel, nodes } = metadata.image;
-    if (this.#desired.kind !== "in" || machine === undefined || featureLevel >= LEVELS.machines) return false;
-    if (nodes.size > 0 && this.#shouldLogWait) {
-      const message = "a node that shares a machine waits until all nodes of the cluster are upgraded to this version";
-      logger.warn(message, { node: nodeId, machine });
-      this.#shouldLogWait = false;
-    }
-    return true;
+  *#warnOfMissingMigration(): Task {
+    const { metadata, logger } = this.#options;
+    if (yield* waitForImage(metadata, (image) => !needsMigration(image), MIGRATION_WARNING_MS)) return;
+    logger.warn(`this node waits, because the controller runs an earlier version; ${howToMigrate(metadata.image)}`);
   }
 
   /** The command that brings the image closer to the desired state; null if they match. */
   #missing(node: NodeRegistration | undefined, own: boolean): MetadataCommand | null {
     const { image } = this.#options.metadata;
-    const { featureLevel, nodes } = image;
-    if (this.#desired.kind === "in" && nodes.size === 0 && featureLevel < FEATURE_LEVEL) {
-      return { kind: "setFeatureLevel", level: FEATURE_LEVEL };
-    }
-    const { nodeId, incarnation, directoryId, rack, machine, minInsyncReplicas } = this.#options;
+    const { nodeId, incarnation, directoryId, rack, machine, minInsyncReplicas, controller } = this.#options;
     // Two nodes that restart with each other's address both respond to the controller, so neither would be fenced.
     if (this.#wasRejected && !own && node?.fenced === false && node.directoryId === directoryId) {
       return { kind: "fenceNode", nodeId, nodeEpoch: node.nodeEpoch };
     }
-    const supportsAllFields = featureLevel >= LEVELS.operations;
-    if (this.#desired.kind === "in" && (!own || this.#lacksNewerFields(node))) {
+    if (this.#desired.kind === "in" && !own) {
       const { endpoints } = this.#desired;
       const identity = { nodeId, incarnation, directoryId, previousNodeEpoch: node?.nodeEpoch ?? 0, endpoints, rack };
       const failed = this.#options.failedReplicas();
-      const newerFields = supportsAllFields && { minInsyncReplicas, controller: this.#options.controller };
       const machineField = machine !== undefined && { machine };
       return {
         kind: "registerNode",
@@ -235,7 +225,8 @@ export class Registration {
         ...machineField,
         failed,
         ...this.#directoryState(node),
-        ...newerFields,
+        minInsyncReplicas,
+        controller,
       };
     }
     const statement = this.#desired.kind === "in" && missingStatement(image, nodeId, this.#options.stated);
@@ -244,22 +235,12 @@ export class Registration {
     return { kind: this.#desired.kind === "out" ? "fenceNode" : "unfenceNode", nodeId, nodeEpoch: node.nodeEpoch };
   }
 
-  /** Whether the feature level now allows fields that the registration lacks. */
-  #lacksNewerFields(node: NodeRegistration | undefined): boolean {
-    const { featureLevel } = this.#options.metadata.image;
-    if (featureLevel >= LEVELS.operations && !hasAllFields(node)) return true;
-    const { directoryStarts } = this.#options;
-    return featureLevel >= LEVELS.accidents && directoryStarts > 0 && node?.directoryStarts === undefined;
-  }
-
   /** The registration fields that describe what survived in the data directory. */
   #directoryState(node: NodeRegistration | undefined): Partial<RegisterNode> {
-    const { metadata, stoppedIncarnation, directoryStarts, earlierDirectoryIds } = this.#options;
+    const { stoppedIncarnation, directoryStarts, earlierDirectoryIds } = this.#options;
     const unsynced = this.#unsyncedSince(node);
-    const older = unsynced.length > 0 ? { unsynced } : {};
-    if (metadata.image.featureLevel < LEVELS.accidents) return older;
     return {
-      ...older,
+      ...(unsynced.length > 0 && { unsynced }),
       stoppedIncarnation,
       ...(directoryStarts > 0 && { directoryStarts }),
       ...(earlierDirectoryIds.length > 0 && { earlierDirectoryIds }),
@@ -273,7 +254,7 @@ export class Registration {
   #unsyncedSince(node: NodeRegistration | undefined): readonly UnsyncedReplica[] {
     const { incarnation, stoppedIncarnation, unsyncedReplicas, truncatedReplicas, metadata } = this.#options;
     if (node === undefined || node.incarnation === incarnation) return [];
-    const truncated = metadata.image.featureLevel >= LEVELS.operations ? (truncatedReplicas?.() ?? []) : [];
+    const truncated = truncatedReplicas?.() ?? [];
     if (node.incarnation !== stoppedIncarnation) return [...unsyncedReplicas(), ...truncated];
     // A failed log was not synced at the shutdown, and has not led since, so no loss has been recorded for it.
     const hasFailed = ({ topicId, partition }: UnsyncedReplica) =>
@@ -286,11 +267,10 @@ export class Registration {
     // The statement completes the registration, whose backoff would delay every start.
     const followsRegistration = command.kind === "alterNodeConfigs" && this.#lastKind === "registerNode";
     if (nowMs < this.#earliestMs && !followsRegistration) {
-      this.#retryIn(this.#earliestMs - nowMs);
+      this.#retry.start(this.#reconcileAfter(this.#earliestMs - nowMs));
       return;
     }
-    // The registration must follow without backoff.
-    if (command.kind !== "setFeatureLevel" && !followsRegistration) this.#backOff(nowMs);
+    if (!followsRegistration) this.#backOff(nowMs);
     this.#lastKind = command.kind;
     this.#proposing = true;
     if (command.kind === "unfenceNode") {
@@ -311,15 +291,9 @@ export class Registration {
     this.#earliestMs = nowMs + this.#delayMs;
   }
 
-  #recheckLater(): void {
-    if (this.#retry === null) this.#retryIn(this.#settings.retryDelayMsMin);
-  }
-
-  #retryIn(delayMs: number): void {
-    this.#retry = this.#options.timers.set(delayMs, () => {
-      this.#retry = null;
-      this.#reconcile();
-    });
+  *#reconcileAfter(delayMs: number): Task {
+    yield* sleep(delayMs);
+    this.#reconcile();
   }
 
   #fulfill(): void {
@@ -343,8 +317,4 @@ export class Registration {
     if (usual) logger.debug("registration changed", fields);
     else logger.warn("broker registration failed; retrying", fields);
   }
-}
-
-function hasAllFields(node: NodeRegistration | undefined): boolean {
-  return node?.minInsyncReplicas !== undefined && node.controller !== undefined;
 }

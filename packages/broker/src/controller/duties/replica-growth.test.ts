@@ -2,7 +2,6 @@ import { SeededRandom } from "@chronik/testkit";
 import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it } from "vitest";
 import type { MetadataCommand } from "../../metadata/command.ts";
-import { LEVELS } from "../../metadata/feature-level.ts";
 import { ALL_NODES, awaitsReplicas } from "../../metadata/index.ts";
 import { createTopic, registerNode, TOPIC_ID } from "../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../metadata/testing/virtual-time.ts";
@@ -121,16 +120,6 @@ describe("growReplicas", () => {
     const reassignments = [{ topicId: TOPIC_ID, partition: 1, target: [1] }];
     cluster.do({ kind: "alterReassignments", reassignments, keepsReplicationFactor: false });
     expect(check().map((target) => target?.length)).toEqual([3]);
-  });
-
-  it("waits for the required feature level", () => {
-    const { cluster, check } = setup(OFFSETS);
-    const { image } = cluster;
-    cluster.image = { ...image, featureLevel: LEVELS.keepsCopies };
-    cluster.register(2, 3);
-    expect(check()).toEqual([]);
-    cluster.image = { ...cluster.image, featureLevel: LEVELS.accidents };
-    expect(check()).toHaveLength(2);
   });
 
   it("retries a failed proposal, and does nothing once it is stopped", () => {

@@ -20,7 +20,6 @@ import {
   furtherReplicas,
   hasAwaitedReplicas,
   isCordoned,
-  LEVELS,
   OFFSETS_TOPIC,
   propose,
 } from "../../metadata/index.ts";
@@ -49,8 +48,7 @@ export function* growReplicas(options: ReplicaGrowthOptions): Task {
       yield* endWait(options);
       continue;
     }
-    const { nodes, nodeConfigs, topics, featureLevel } = image;
-    if (featureLevel < LEVELS.accidents) continue;
+    const { nodes, nodeConfigs, topics } = image;
     if (settled?.topics === topics && settled.nodes === nodes && settled.nodeConfigs === nodeConfigs) continue;
     const reassignments = planAdditions(image, options);
     if (reassignments.length === 0) settled = { topics, nodes, nodeConfigs };

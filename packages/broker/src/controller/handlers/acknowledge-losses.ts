@@ -1,11 +1,9 @@
 import { errorCodes, type RequestOf, type ResponseOf } from "@chronik/kafka-protocol";
 import { acknowledgeLosses } from "@chronik/kafka-protocol/internal";
-import { LEVELS, type MetadataImage, partitionId, unacknowledgedLoss } from "../../metadata/index.ts";
+import { type MetadataImage, partitionId, unacknowledgedLoss } from "../../metadata/index.ts";
 import { type ElementOf, type Handler, handler, operationTimeoutMs, type Services } from "../../requests/index.ts";
 
 type Loss = ElementOf<ResponseOf<typeof acknowledgeLosses>["remaining"]>;
-
-const LEVEL_TOO_LOW = "losses can be acknowledged once every node runs this version and the upgrade is finalized";
 
 /**
  * AcknowledgeLosses (a Chronik operation).
@@ -17,15 +15,12 @@ const LEVEL_TOO_LOW = "losses can be acknowledged once every node runs this vers
 export function acknowledgeLossesHandler(services: Services): Handler<typeof acknowledgeLosses> {
   return handler(acknowledgeLosses, (request, _context, respond) => {
     const fail = (errorCode: number, errorMessage: string | null) => respond({ errorCode, errorMessage });
-    const finish = (acknowledged: readonly Loss[]) => {
-      const image = services.image();
-      respond({ acknowledged, remaining: listLosses(image), finalizesUpgrade: image.featureLevel < LEVELS.safeguards });
-    };
+    const finish = (acknowledged: readonly Loss[]) =>
+      respond({ acknowledged, remaining: listLosses(services.image()) });
     services.syncMetadata((isCurrent) => {
       if (!isCurrent) return fail(errorCodes.REQUEST_TIMED_OUT, "the metadata quorum does not respond");
       const losses = requestedLosses(services.image(), request);
       if (losses.length === 0) return finish([]);
-      if (services.image().featureLevel < LEVELS.safeguards) return fail(errorCodes.INVALID_REQUEST, LEVEL_TOO_LOW);
       services.propose({ kind: "acknowledgeLosses", losses }, { timeoutMs: operationTimeoutMs(request) }, (result) => {
         if (result.error !== errorCodes.NONE) return fail(result.error, result.message);
         const rejected = new Set(result.refused?.map(partitionId));
@@ -36,7 +31,7 @@ export function acknowledgeLossesHandler(services: Services): Handler<typeof ack
 }
 
 /** Returns the unacknowledged losses that the request names, each once. */
-export function requestedLosses(image: MetadataImage, { losses }: RequestOf<typeof acknowledgeLosses>): Loss[] {
+function requestedLosses(image: MetadataImage, { losses }: RequestOf<typeof acknowledgeLosses>): Loss[] {
   const idOf = (loss: ElementOf<typeof losses>) => `${partitionId(loss)} ${loss.leaderEpoch}`;
   const requested = new Set(losses.map(idOf));
   return requested.size === 0 ? [] : listLosses(image).filter((loss) => requested.has(idOf(loss)));

@@ -2,12 +2,15 @@ import { alterPartitionReassignments, errorCodes, type RequestOf, type ResponseI
 import { cancelReassignments, checkReassignments } from "@chronik/kafka-protocol/internal";
 import type { CommandResult, MetadataCommand, PartitionRejection, Reassignment } from "../../metadata/index.ts";
 import { applyCommand, type MetadataImage, SUCCESS, topicNamed } from "../../metadata/index.ts";
-import { PEER_REQUESTS } from "../../peers/index.ts";
 import { type ElementOf, type Handler, handler, operationTimeoutMs } from "../../requests/index.ts";
 import { awaitRemovals } from "./reassignments/await-removals.ts";
 import { checkDeletions, type ReassignmentServices } from "./reassignments/check-deletions.ts";
-import { NO_QUORUM, proposeConditionally } from "./reassignments/propose-conditionally.ts";
 import { verifySurvivors } from "./reassignments/verify-survivors.ts";
+
+const NO_QUORUM: CommandResult = {
+  error: errorCodes.REQUEST_TIMED_OUT,
+  message: "this node cannot reach the metadata quorum, so nothing was changed",
+};
 
 interface TopicRequest {
   readonly name: string;
@@ -41,8 +44,7 @@ export function alterPartitionReassignmentsHandler(
 /**
  * CheckReassignments (a Chronik operation).
  *
- * Behavior: returns what AlterPartitionReassignments would, and changes nothing. Returns no topics while the cluster's
- * feature level allows nodes that cannot take part in the check.
+ * Behavior: returns what AlterPartitionReassignments would, and changes nothing.
  */
 export function checkReassignmentsHandler(services: ReassignmentServices): Handler<typeof checkReassignments> {
   return handler(checkReassignments, (request, _context, respond) => {
@@ -76,7 +78,7 @@ function reassign(
   respond: (response: ResponseInputOf<typeof checkReassignments>) => void,
 ): void {
   const before = services.image();
-  const topics = isDryRun && !checksDeletions(before) ? [] : request.topics;
+  const { topics } = request;
   const reassignments = topics.flatMap((topic) => reassignmentsOf(before, topic));
   const finish = ({ error: errorCode, message: errorMessage, refused = [] }: CommandResult): void => {
     const rejections = new Map(refused.map((rejection) => [keyOf(rejection), rejection]));
@@ -87,13 +89,7 @@ function reassign(
   const keepsReplicationFactor = !request.allowReplicationFactorChange;
   const command = { kind: "alterReassignments", reassignments, keepsReplicationFactor } as const;
   const timeoutMs = operationTimeoutMs(request);
-  if (checksDeletions(before)) runChecked(services, command, { timeoutMs, isDryRun }, finish);
-  else proposeConditionally(services, command, timeoutMs, finish);
-}
-
-/** Older nodes do not report the condition of their replicas. */
-function checksDeletions({ featureLevel }: MetadataImage): boolean {
-  return featureLevel >= PEER_REQUESTS.replicaConditions.level;
+  runChecked(services, command, { timeoutMs, isDryRun }, finish);
 }
 
 /** Proposes those changes of the command that cannot delete the only intact copy of a record. */
@@ -128,7 +124,7 @@ function runChecked(
   }
 
   function propose(checked: typeof command, onResult: typeof done): void {
-    proposeConditionally(services, checked, remainingMs(), (result) =>
+    services.propose(checked, { timeoutMs: remainingMs() }, (result) =>
       awaitRemovals(services, checked.reassignments, remainingMs(), () => onResult(result)),
     );
   }

@@ -1,5 +1,5 @@
 import { createPartitions, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import { checkProtection, isEnforcedByLog, isInternalTopic, namedTwice, topicNamed } from "../../metadata/index.ts";
+import { isInternalTopic, namedTwice, topicNamed } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 import {
@@ -62,8 +62,6 @@ function growOne(
   const topic = topicNamed(image, name);
   if (topic === undefined && isInternalTopic({ name })) return done(errorCodes.INVALID_REQUEST, `${name} is internal`);
   if (topic === undefined) return done(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, `topic ${name} does not exist`);
-  const denied = isEnforcedByLog(image) ? null : checkProtection(image, topic, "grow");
-  if (denied !== null) return done(denied.error, denied.message);
   const command = services.topics.growth({
     topicId: topic.topicId,
     partitionCount: count,

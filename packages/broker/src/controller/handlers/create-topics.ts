@@ -1,10 +1,9 @@
 import { createTopics, errorCodes, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import { SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 import { describeTopicConfigs, splitList } from "../../config/index.ts";
-import type { CommandResult, MetadataImage } from "../../metadata/index.ts";
+import type { CommandResult } from "../../metadata/index.ts";
 import {
   builtInRetention,
-  canBeCreated,
   inheritsUncleanDefault,
   isCoordinatorTopic,
   METADATA_TOPIC,
@@ -81,9 +80,7 @@ function createOne(
   done: (response: TopicResponse) => void,
 ): void {
   const { name } = topic;
-  const problem = options.twice
-    ? "the request names this topic more than once"
-    : requestProblem(topic, services.image());
+  const problem = options.twice ? "the request names this topic more than once" : requestProblem(topic);
   if (problem !== null) return done(rejected(name, { error: errorCodes.INVALID_REQUEST, message: problem }));
   const invalid = configProblem(topic);
   if (invalid !== null) return done(rejected(name, { error: errorCodes.INVALID_CONFIG, message: invalid }));
@@ -151,11 +148,8 @@ function configProblem({ name, configs }: TopicRequest): string | null {
   return `${name} is internal, and its coordinator requires cleanup.policy=${required}; set that, or omit the setting`;
 }
 
-function requestProblem(topic: TopicRequest, image: MetadataImage): string | null {
+function requestProblem(topic: TopicRequest): string | null {
   if (topic.name === METADATA_TOPIC) return `the name ${METADATA_TOPIC} is reserved for the metadata log`;
-  if (isCoordinatorTopic(topic.name) && !canBeCreated(topic.name, image)) {
-    return `${topic.name} can be created once every node runs this version and the upgrade is finalized`;
-  }
   if (topic.assignments.length > 0 && (topic.numPartitions !== -1 || topic.replicationFactor !== -1)) {
     return "with an assignment, the number of partitions and the replication factor must both be -1";
   }

@@ -1,6 +1,6 @@
 import { deleteTopics, errorCodes, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import type { CommandResult } from "../../metadata/index.ts";
-import { anyNodeBacksUp, checkProtection, isEnforcedByLog, LEVELS, topicNamed } from "../../metadata/index.ts";
+import { anyNodeBacksUp, topicNamed } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 import {
@@ -59,13 +59,10 @@ function deleteOne(
   }
   const { name, topicId } = topic;
   const hasBackup = services.hasBackup === true || anyNodeBacksUp(image, services.options.nodeId);
-  const isBackedUp = hasBackup && image.featureLevel >= LEVELS.recovery;
   const timeMs = Math.max(0, Math.round(services.ports.clock.nowMs()));
-  const command = { kind: "deleteTopic", topicId, ...(isBackedUp && { timeMs }) } as const;
+  const command = { kind: "deleteTopic", topicId, ...(hasBackup && { timeMs }) } as const;
   const finish = (result: CommandResult) =>
     done({ name, topicId, errorCode: result.error, errorMessage: result.message });
-  const denied = isEnforcedByLog(image) ? null : checkProtection(image, topic, "delete");
-  if (denied !== null) return finish(denied);
   const exceeded = overMutationQuota(services, context, command, topic.partitions.length);
   if (exceeded !== null) finish(exceeded);
   else propose(command, finish);

@@ -5,7 +5,7 @@ import { commonLevel } from "../quorum/supported-levels.ts";
 import { alterConfigsHandler } from "./configs/alter-configs.ts";
 import { incrementalAlterConfigsHandler } from "./configs/incremental-alter-configs.ts";
 import { createTopicsHandler } from "./create-topics.ts";
-import { FEATURE_USES, type FeatureContext, type FeatureUse } from "./feature-uses.ts";
+import { FEATURE_USES, type FeatureUse } from "./feature-uses.ts";
 import { requestRaise } from "./finalize-upgrade.ts";
 import type { CreationServices, QuorumServices } from "./services.ts";
 
@@ -27,10 +27,7 @@ interface Validated {
  * A request that is invalid, or that only asks for validation, must not take an irreversible step. Topics and
  * configurations are therefore validated first, as if the level were raised already.
  */
-export function finalizeOnUse(
-  services: QuorumServices & CreationServices,
-  featureContext: FeatureContext,
-): (handler: Handler) => Handler {
+export function finalizeOnUse(services: QuorumServices & CreationServices): (handler: Handler) => Handler {
   const { image, quorum } = services;
   const raised = { ...services, image: () => ({ ...image(), featureLevel: FEATURE_LEVEL }) };
   const validators = [createTopicsHandler(raised), alterConfigsHandler(raised), incrementalAlterConfigsHandler(raised)];
@@ -57,9 +54,7 @@ export function finalizeOnUse(
         const { featureLevel } = image();
         if (featureLevel >= FEATURE_LEVEL || isHeld(image())) return proceed();
         const supported = commonLevel(quorum.supportedLevels());
-        const uses = findUses(request, featureContext, image()).filter(
-          ({ level }) => featureLevel < level && level <= supported,
-        );
+        const uses = findUses(request).filter(({ level }) => featureLevel < level && level <= supported);
         if (uses.length === 0) return proceed();
         if (validator === undefined) return raise(uses[0]!, proceed);
         const body = request as { readonly validateOnly: boolean };

@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { CommandResult, RaiseRequest } from "../../metadata/index.ts";
-import { ALL_NODES, HOLD, LEVELS, setRaiseRequest } from "../../metadata/index.ts";
+import { ALL_NODES, HOLD, setRaiseRequest } from "../../metadata/index.ts";
 import { operationTimeoutMs } from "../../requests/index.ts";
 import type { QuorumServices } from "./services.ts";
 
@@ -35,8 +35,6 @@ export function requestRaise(
   const { clock } = services.ports;
   const deadlineMs = clock.monotonicMs() + timeoutMs;
   const wait = () => awaitLevel(services, level, Math.max(0, deadlineMs - clock.monotonicMs()), done);
-  // Such a level can store neither a hold nor a request, and is raised without one.
-  if (services.image().featureLevel < LEVELS.nodeConfigs) return wait();
   const changes = [
     setRaiseRequest(request),
     ...(endsHold ? [{ ...HOLD, operation: "delete", value: "" } as const] : []),

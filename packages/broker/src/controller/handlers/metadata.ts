@@ -1,10 +1,8 @@
 import { errorCodes, metadata, type RequestOf, type ResponseInputOf, ZERO_UUID } from "@chronik/kafka-protocol";
 import {
   brokersOn,
-  canBeCreated,
   isCoordinatorTopic,
   METADATA_TOPIC,
-  type MetadataImage,
   scheduleSource,
   type TopicImage,
   topicNamed,
@@ -57,7 +55,7 @@ function topicsToCreate(services: Services, request: Request): string[] {
   if (!services.options.autoCreateTopics || !request.allowAutoTopicCreation || request.topics === null) return [];
   const image = services.image();
   const names = new Set(request.topics.flatMap(({ name }) => name ?? []));
-  const missing = new Set([...names].filter((name) => !image.topicIdByName.has(name) && mayBeCreated(name, image)));
+  const missing = new Set([...names].filter((name) => !image.topicIdByName.has(name) && mayBeCreated(name)));
   if (missing.size === 0) return [];
   // An ordinary topic in the place of a schedule topic would accept jobs and never deliver them.
   for (const { configs } of image.topics.values()) {
@@ -67,9 +65,8 @@ function topicsToCreate(services: Services, request: Request): string[] {
   return [...missing];
 }
 
-function mayBeCreated(name: string, image: MetadataImage): boolean {
-  if (name === METADATA_TOPIC) return false;
-  return validateTopicName(name) === null && (canBeCreated(name, image) || !isCoordinatorTopic(name));
+function mayBeCreated(name: string): boolean {
+  return name !== METADATA_TOPIC && validateTopicName(name) === null;
 }
 
 function sendMetadata(

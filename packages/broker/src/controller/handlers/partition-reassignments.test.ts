@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { call } from "../../coordinator/testing/handler-call.ts";
-import { LEVELS, partitionId } from "../../metadata/index.ts";
+import { partitionId } from "../../metadata/index.ts";
 import { TEST_RULES, TOPIC_ID } from "../../metadata/testing/cluster.ts";
 import { FakeMetadata } from "../duties/testing/fake-metadata.ts";
 import {
@@ -182,14 +182,6 @@ describe("a change that deletes replicas", () => {
   it("keeps the error of an invalid target", () => {
     expect(fixture().change([])).not.toMatch(/only intact copy/);
   });
-
-  it("is neither checked nor predicted while older nodes may be running", () => {
-    const { metadata, alter, dryRun } = fixture({ 1: null, 2: null });
-    metadata.cluster.image = { ...metadata.image, featureLevel: LEVELS.safeOperations };
-    expect([dryRun([1]).responses, metadata.proposed]).toEqual([[], []]);
-    alter([{ partitionIndex: 0, replicas: [1] }]);
-    expect(metadata.proposed).toHaveLength(1);
-  });
 });
 
 it("ListPartitionReassignments omits idle, unrequested and unknown partitions", () => {
@@ -207,25 +199,19 @@ describe("CancelReassignments", () => {
     errorMessage: expect.stringContaining("has been replaced"),
   };
 
-  it.each([LEVELS.safeOperations, LEVELS.backup, LEVELS.safeguards])(
-    "cancels only the move in the request, at feature level %i",
-    (featureLevel) => {
-      const { metadata, cancel, change, list } = fixture();
-      change([2, 3]);
-      metadata.cluster.image = { ...metadata.image, featureLevel };
-      const outcomeOf = (from: number[], to: number[]) => {
-        const result = cancel(from, to);
-        const hasCondition = JSON.stringify(metadata.proposed).includes("expected");
-        expect(hasCondition && featureLevel < LEVELS.safeguards).toBe(false);
-        if (metadata.proposed.length > 0) metadata.commit();
-        return result.response!.responses[0]!.partitions[0];
-      };
-      expect([outcomeOf([1, 2], [3, 2]), outcomeOf([1], [2, 3])]).toMatchObject([REPLACED, REPLACED]);
-      expect(list(null)).toHaveLength(1);
-      expect(outcomeOf([2, 1], [2, 3])).toMatchObject({ errorCode: errorCodes.NONE });
-      expect(outcomeOf([2, 1], [2, 3])).toMatchObject({ errorCode: errorCodes.NO_REASSIGNMENT_IN_PROGRESS });
-    },
-  );
+  it("cancels only the move in the request", () => {
+    const { metadata, cancel, change, list } = fixture();
+    change([2, 3]);
+    const outcomeOf = (from: number[], to: number[]) => {
+      const result = cancel(from, to);
+      if (metadata.proposed.length > 0) metadata.commit();
+      return result.response!.responses[0]!.partitions[0];
+    };
+    expect([outcomeOf([1, 2], [3, 2]), outcomeOf([1], [2, 3])]).toMatchObject([REPLACED, REPLACED]);
+    expect(list(null)).toHaveLength(1);
+    expect(outcomeOf([2, 1], [2, 3])).toMatchObject({ errorCode: errorCodes.NONE });
+    expect(outcomeOf([2, 1], [2, 3])).toMatchObject({ errorCode: errorCodes.NO_REASSIGNMENT_IN_PROGRESS });
+  });
 
   it("leaves a move that is committed between the proposal and the cancellation", () => {
     const { metadata, alter, cancel, change, list } = fixture();

@@ -1,8 +1,8 @@
 import { errorCodes, type RequestInputOf, type updateFeatures } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { call, versionsOf } from "../../coordinator/testing/handler-call.ts";
-import { LEVELS } from "../../metadata/feature-level.ts";
 import { EMPTY_IMAGE } from "../../metadata/image.ts";
+import { LEVELS } from "../../metadata/index.ts";
 import type { FinalizeServices } from "./finalize-upgrade.ts";
 import { updateFeaturesHandler } from "./update-features.ts";
 
@@ -17,20 +17,19 @@ function handlerAt(featureLevel: number) {
   return updateFeaturesHandler({ image: () => ({ ...EMPTY_IMAGE, featureLevel }) } as FinalizeServices);
 }
 
-function send(featureUpdates: Updates, { version = 2, featureLevel = LEVELS.transactions as number } = {}) {
+function send(featureUpdates: Updates, { version = 2, featureLevel = LEVELS.oldest as number } = {}) {
   const handler = handlerAt(featureLevel);
   return call(handler, version, { featureUpdates }).response!;
 }
 
 describe("UpdateFeatures", () => {
   it("accepts the current version as an upgrade or a downgrade", () => {
-    for (const version of versionsOf(handlerAt(LEVELS.first))) {
+    for (const version of versionsOf(handlerAt(LEVELS.oldest))) {
       const response = send([{ feature: NAME, maxVersionLevel: 2 }], { version });
       const results = version < 2 ? [{ feature: NAME, errorCode: 0, errorMessage: null }] : [];
       expect(response).toMatchObject({ errorCode: 0, errorMessage: null, results });
     }
     expect(send([{ feature: NAME, maxVersionLevel: 2, upgradeType: DOWNGRADE }]).errorCode).toBe(0);
-    expect(send([{ feature: NAME, maxVersionLevel: 0 }], { featureLevel: LEVELS.operations }).errorCode).toBe(0);
   });
 
   it.each([
@@ -42,12 +41,6 @@ describe("UpdateFeatures", () => {
     const response = send([{ feature: NAME, maxVersionLevel, upgradeType }]);
     expect(response.errorCode).toBe(errorCodes.INVALID_UPDATE_VERSION);
     expect(response.errorMessage).toContain(reason);
-  });
-
-  it("explains when a feature that some node lacks will be enabled", () => {
-    const response = send([{ feature: NAME, maxVersionLevel: 2 }], { featureLevel: LEVELS.transactions - 1 });
-    expect(response.errorCode).toBe(errorCodes.INVALID_UPDATE_VERSION);
-    expect(response.errorMessage).toContain("is upgraded to 2 with the feature level");
   });
 
   it("rejects all updates if one names an unknown feature", () => {

@@ -61,11 +61,6 @@ function whyNot({ feature: name, maxVersionLevel: wanted, upgradeType }: Update,
   }
   const present = feature.finalizedAt(featureLevel);
   if (wanted === present) return null;
-  if (wanted > present) {
-    return upgradeType === UPGRADE
-      ? `${name} is at ${present} and is upgraded to ${feature.maxVersion} with the feature level; ` +
-          "upgrade every node, and run chronik features finalize"
-      : `${name} is at ${present}, so ${wanted} is not a downgrade`;
-  }
+  if (wanted > present) return `${name} is at ${present}, so ${wanted} is not a downgrade`;
   return `${name} stays at ${present}, on which the nodes have agreed; ${feature.whyItStays}`;
 }

@@ -21,13 +21,7 @@ import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
 import { ALLOW_ANONYMOUS, type BootstrapPolicy } from "../../config/index.ts";
 import { NO_NODE } from "../../metadata/index.ts";
 import type { Address, Clock, Logger, PeerNetwork } from "../../ports.ts";
-import {
-  type Introduction,
-  type IntroductionResponse,
-  type Knowledge,
-  knowledgeOfEmpty,
-  sendIntroduction,
-} from "./peer-requests.ts";
+import { type Introduction, type Knowledge, knowledgeOfEmpty, sendIntroduction } from "./peer-requests.ts";
 
 /**
  * How long a majority waits for the other initial voters. Nodes started together come up within seconds of each other,
@@ -199,7 +193,7 @@ export class ClusterBootstrap {
       try {
         if (result instanceof ProtocolError) throw result;
         if (result instanceof Error) this.#onNoResponse(node, result);
-        else this.#onResponse(node, knowledgeOf(result));
+        else this.#onResponse(node, result.knowledge ?? "closed");
       } catch (error) {
         logger.warn("invalid response from another node", { node, reason: (error as Error).message });
         this.#onNoResponse(node, error as Error);
@@ -291,11 +285,6 @@ export class ClusterBootstrap {
     // The evidence names paths and buckets, and the blocker is also shown to unauthenticated health checks.
     logger[blocker === LISTENING ? "info" : "warn"](evidence === null ? blocker : `${blocker}: ${evidence}`);
   }
-}
-
-/** Older versions omit `knowledge`; they accept an introduction only once they have a cluster. */
-function knowledgeOf({ knowledge, rejection }: IntroductionResponse): Knowledge {
-  return knowledge ?? (rejection === "upgrade" ? "nothing" : "closed");
 }
 
 export function nodesText(nodes: readonly NodeId[]): string {

@@ -1,5 +1,5 @@
 import type { NodeId } from "@chronik/raft-core";
-import { IMPLICIT_LEVEL } from "../../metadata/index.ts";
+import { LEVELS } from "../../metadata/index.ts";
 import type { PeerConnectionEvent } from "../../ports.ts";
 
 /** A peer process, as identified by its connection handshake. */
@@ -26,7 +26,8 @@ export class PeerConnections {
     if (channel !== "raft" || direction !== "incoming") return;
     if (state === "up") {
       this.#connected.set(node, {
-        featureLevel: featureLevel || IMPLICIT_LEVEL,
+        // The owner of a `BrokerNode` need not pass a level to its network.
+        featureLevel: featureLevel || LEVELS.oldest,
         incarnation,
         directoryId: directoryId || undefined,
         directoryStarts: directoryStarts ?? 0,
@@ -48,6 +49,11 @@ export class PeerConnections {
   /** The highest feature level that the node supports; undefined while it is not connected. */
   featureLevel(node: NodeId): number | undefined {
     return this.#connected.get(node)?.featureLevel;
+  }
+
+  /** Whether the node runs a version from before the previous release. */
+  isTooOld(node: NodeId): boolean {
+    return (this.featureLevel(node) ?? LEVELS.oldest) < LEVELS.oldest;
   }
 
   /** The node's directory id; undefined if it is not connected or did not send one. */

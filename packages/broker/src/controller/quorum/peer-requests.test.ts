@@ -1,12 +1,5 @@
 import { expect, it } from "vitest";
-import {
-  INTRODUCTION,
-  INTRODUCTION_OF_NODE_0,
-  type Introduction,
-  PRODUCER,
-  sendIntroduction,
-  UNKNOWN_PRODUCER,
-} from "./peer-requests.ts";
+import { INTRODUCTION, INTRODUCTION_OF_NODE_0, type Introduction, sendIntroduction } from "./peer-requests.ts";
 
 const introduction: Introduction = {
   nodeId: 1,
@@ -28,10 +21,4 @@ it("node 0 introduces itself with a request kind that older versions ignore, sin
   expect([one![0], zero![0]]).toEqual([1, 5]);
   expect(INTRODUCTION.body.decode(one!, 1)).toEqual(introduction);
   expect(INTRODUCTION_OF_NODE_0.body.decode(zero!, 1)).toEqual({ ...introduction, nodeId: 0 });
-});
-
-it("an older version that asks for a producer's sequence learns that this node is ready and has none", () => {
-  const request = { topicId: "1".repeat(32), topic: "t", partition: 0, producerId: 7 } as const;
-  expect(PRODUCER.body.decode(PRODUCER.body.encode(request))).toEqual(request);
-  expect([...PRODUCER.response.encode(UNKNOWN_PRODUCER)]).toEqual([1, 255, 255, 255, 255, 255, 255, 0]);
 });

@@ -1,6 +1,6 @@
 /** The peer requests that `Quorum` handles. */
 
-import { array, bool, int16, int32, int64, ProtocolError, string, uint16, uuid } from "@chronik/kafka-protocol";
+import { array, bool, int32, int64, ProtocolError, string, uint16 } from "@chronik/kafka-protocol";
 import type { LogEnd, NodeId } from "@chronik/raft-core";
 import { mapMessage, NO_BODY, peerMessage, peerRequest, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, PeerNetwork } from "../../ports.ts";
@@ -27,7 +27,7 @@ export interface Introduction {
  * What the responder knows about the cluster that the sender would bootstrap:
  *
  * - `nothing`: it has no cluster either
- * - `evidence`: it has no cluster either, but evidence that one exists. Older versions read this as `closed`.
+ * - `evidence`: it has no cluster either, but evidence that one exists. Version 0.5 reads this as `closed`.
  * - `mismatch`: it has no cluster either, but only one of the two requires credentials from its clients
  * - `open`: a cluster exists, but has not recorded a data directory for the sender yet
  * - `closed`: a cluster exists in which the sender had another data directory, or is not a voter
@@ -39,11 +39,10 @@ export type Knowledge = "nothing" | "evidence" | "mismatch" | "open" | "closed";
  *
  * - `removed`: the node was removed, and needs an empty data directory to return
  * - `taken`: another process with its node id is running
- * - `upgrade`: some node runs a version that does not support joining
  * - `apart`: it belongs to another cluster that was bootstrapped with the same id
  * - `outdated`: its data directory is an older copy of the one that the cluster knows
  */
-export type Rejection = "removed" | "taken" | "upgrade" | "apart" | "outdated";
+export type Rejection = "removed" | "taken" | "apart" | "outdated";
 
 /** A node's Raft term and last log entry. */
 export interface RaftEnd extends LogEnd {
@@ -56,17 +55,18 @@ export interface IntroductionResponse {
   readonly nodeId: NodeId;
   /** The addresses of the cluster's nodes, including the responder. */
   readonly nodes: ReadonlyMap<NodeId, Address>;
-  /** Null if not requested, or if the responder runs an older version. */
+  /** Null if not requested. */
   readonly knowledge: Knowledge | null;
-  /** All zeros if the responder runs an older version. */
   readonly raft: RaftEnd;
-  /** Whether the responder's cluster has a data directory on record for the sender's node id. False in older versions. */
+  /** Whether the responder's cluster has a data directory on record for the sender's node id. False in 0.5. */
   readonly knowsSender: boolean;
   /** Whether the responder's cluster rejects writes in favor of another; see `instance-comparison.ts`. */
   readonly isSuperseded: boolean;
+  /** The highest feature level that the responder supports; 0 if it runs 0.5 or an earlier version. */
+  readonly featureLevel: number;
 }
 
-const REJECTIONS: readonly Rejection[] = ["removed", "taken", "upgrade", "apart", "outdated"];
+const REJECTIONS: readonly Rejection[] = ["removed", "taken", "apart", "outdated"];
 const KNOWLEDGE: readonly Knowledge[] = ["nothing", "evidence", "mismatch", "open", "closed"];
 
 const address = { nodeId: int32(), host: string(), port: uint16() } as const;
@@ -98,11 +98,12 @@ const introductionResponse = mapMessage(
     lastIndex: int64({ tag: 3 }),
     knowsSender: bool({ tag: 4 }),
     isSuperseded: bool({ tag: 5 }),
+    featureLevel: int32({ tag: 6 }),
   }),
   ({ nodes, raft, ...fields }: IntroductionResponse) => {
     return { ...fields, ...raft, nodes: Array.from(nodes, ([nodeId, { host, port }]) => ({ nodeId, host, port })) };
   },
-  ({ rejection: reason, nodeId, nodes, knowledge, knowsSender, isSuperseded, ...raft }) => {
+  ({ rejection: reason, nodeId, nodes, knowledge, knowsSender, isSuperseded, featureLevel, ...raft }) => {
     const rejection = REJECTIONS.find((known) => known === reason) ?? null;
     if (rejection !== reason) {
       throw new ProtocolError("UNSUPPORTED_VERSION", `rejected with the unknown reason "${reason}"`);
@@ -115,6 +116,7 @@ const introductionResponse = mapMessage(
       raft,
       knowsSender,
       isSuperseded,
+      featureLevel,
     };
   },
 );
@@ -125,7 +127,7 @@ const introductionResponse = mapMessage(
  */
 export const INTRODUCTION = peerRequest("introduction", introduction, introductionResponse);
 
-/** Node 0 has its own kind: older versions would crash on that id, but ignore an unknown kind. */
+/** Node 0 has its own kind, which the previous release also sends. */
 export const INTRODUCTION_OF_NODE_0 = peerRequest("introductionOfNode0", introduction, introductionResponse);
 
 /** Sends the kind of introduction that fits the node id. */
@@ -152,16 +154,6 @@ export const QUORUM = peerRequest(
 
 /** Gets the machine's wall clock, in milliseconds since the Unix epoch. */
 export const CLOCK = peerRequest("clock", NO_BODY, peerMessage("ClockResponse", { wallMs: int64() }));
-
-/** Gets a producer's last sequence in a deleted topic whose name was reused. Only older versions send it. */
-export const PRODUCER = peerRequest(
-  "producer",
-  peerMessage("Producer", { topicId: uuid(), topic: string(), partition: int32(), producerId: int64() }),
-  peerMessage("ProducerResponse", { isReady: bool(), producerEpoch: int16(), nextSequence: int32() }),
-);
-
-/** Nodes keep no sequences of deleted topics, but a leader of an older version defers its producer until they respond. */
-export const UNKNOWN_PRODUCER = { isReady: true, producerEpoch: -1, nextSequence: -1 };
 
 /** Returns what an initial voter without a cluster means for another one. */
 export function knowledgeOfEmpty(voter: Introduction, other: Introduction): Knowledge {

@@ -9,7 +9,7 @@ import type { MessageLoop, NodeId } from "@chronik/raft-core";
 import { membersOf } from "@chronik/raft-core";
 import { sleep, type Task, waitAtMost } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
-import { LEVELS, propose } from "../../metadata/index.ts";
+import { propose } from "../../metadata/index.ts";
 import type { Clock, Logger } from "../../ports.ts";
 import { nextStep, type QuorumStep } from "./next-step.ts";
 
@@ -74,8 +74,6 @@ export class QuorumKeeper {
   *#step(): Task<boolean> {
     const { self, loop, metadata, connected, clock } = this.#options;
     const { image } = metadata;
-    // Below this level, some nodes may be unable to read these entries.
-    if (image.featureLevel < LEVELS.operations) return false;
     const raft = loop.status();
     if (raft.configurationIndex > raft.commit || raft.configuration.votersOutgoing.length > 0) return true;
     this.#noteUnregistered(membersOf(raft.configuration));

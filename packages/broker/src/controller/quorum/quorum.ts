@@ -20,7 +20,7 @@ import {
 import { nextTurn, type Scope } from "@chronik/wal/internal";
 import type { BrokerOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
-import { isOnlyNode, isRemoved, LEVELS, NO_NODE } from "../../metadata/index.ts";
+import { FEATURE_LEVEL, isOnlyNode, isRemoved, NO_NODE } from "../../metadata/index.ts";
 import { logMalformed, type PeerHandler, peerHandler, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, BrokerPorts, PeerRefusalEvent } from "../../ports.ts";
 import { ClusterBootstrap } from "./cluster-bootstrap.ts";
@@ -40,10 +40,8 @@ import {
   type IntroductionResponse,
   type Knowledge,
   knowledgeOfEmpty,
-  PRODUCER,
   QUORUM,
   type Rejection,
-  UNKNOWN_PRODUCER,
 } from "./peer-requests.ts";
 import { QuorumKeeper } from "./quorum-keeper.ts";
 import { type QuorumState, quorumStateOf } from "./quorum-state.ts";
@@ -314,6 +312,8 @@ export class Quorum {
 
   /** Whether to accept a Raft message from a node with this cluster instance id. */
   accepts({ kind, from: node }: Pick<Message, "kind" | "from">, clusterInstanceId: number): boolean {
+    // Such a node must not help to elect a leader or to commit an entry; see `first-level.ts`.
+    if (this.#init.connections.isTooOld(node)) return false;
     if (this.#otherCluster.isApart(clusterInstanceId)) {
       this.#foundApart(node);
       return false;
@@ -362,7 +362,6 @@ export class Quorum {
         peerHandler(request, { onMalformed, handle: (body, respond) => respond(this.#introduced(body)) }),
       ),
       peerHandler(CLOCK, { handle: (_, respond) => respond({ wallMs: clock.nowMs() }) }),
-      peerHandler(PRODUCER, { onMalformed, handle: (_, respond) => respond(UNKNOWN_PRODUCER) }),
       peerHandler(QUORUM, {
         handle: (_, respond) => {
           const state = this.#ownState();
@@ -404,7 +403,7 @@ export class Quorum {
     nodes.delete(introduction.nodeId);
     const raft = { term: this.#init.loop.basicStatus().term, ...this.#init.logEnd() };
     const standing = { knowsSender: this.#knows(introduction.nodeId), isSuperseded: this.#comparison.isSuperseded };
-    return { rejection, nodeId, nodes, knowledge, raft, ...standing };
+    return { rejection, nodeId, nodes, knowledge, raft, ...standing, featureLevel: FEATURE_LEVEL };
   }
 
   /** What to report to an initial voter whose log is empty. */
@@ -430,8 +429,6 @@ export class Quorum {
     }
     const isMember = membersOf(this.#configuration).includes(nodeId);
     if (!isMember && isRemoved(metadata.image, { nodeId, directoryId })) return "removed";
-    // There is no cluster until a node has registered.
-    if (metadata.image.nodes.size > 0 && metadata.image.featureLevel < levelToJoin(nodeId)) return "upgrade";
     if (isOutdated(metadata.image.nodes, nodeId, introduction)) return "outdated";
     if (isOutdated(logged, nodeId, introduction)) return "outdated";
     return this.#isDuplicate(introduction) ? "taken" : null;
@@ -445,7 +442,7 @@ export class Quorum {
         ? { directoryId: options.directoryId, incarnation: connectionIncarnation(options.incarnation) }
         : connections.identity(nodeId);
     if (running === undefined) return false;
-    // Older releases send no incarnation.
+    // A node that has not opened its storage sends no incarnation; see `earlier-release.ts`.
     if (incarnation === 0) return running.directoryId !== undefined && running.directoryId !== directoryId;
     return running.incarnation !== incarnation;
   }
@@ -476,11 +473,6 @@ export class Quorum {
     this.#onAddressesConfirmed = null;
     scope.run(nextTurn(), waiter);
   }
-}
-
-/** The feature level that the cluster needs before this node can join. */
-function levelToJoin(nodeId: NodeId): number {
-  return nodeId === 0 ? LEVELS.nodeZero : LEVELS.operations;
 }
 
 function isCommitted({ configurationIndex, commit }: Status): boolean {

@@ -85,6 +85,7 @@ test("after a crash, a member with a replaced data directory is awaited only for
           knowledge: null,
           knowsSender: false,
           isSuperseded: false,
+          featureLevel: 0,
           ...ends.get(host)!,
         };
         done(INTRODUCTION.response.encode(respond));

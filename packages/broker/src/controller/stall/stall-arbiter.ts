@@ -11,7 +11,7 @@
  */
 import type { NodeId } from "@chronik/raft-core";
 import { sleep, type Task, wait } from "@chronik/wal/internal";
-import { type CommandResult, LEVELS, type Metadata, type MetadataImage } from "../../metadata/index.ts";
+import type { CommandResult, Metadata, MetadataImage } from "../../metadata/index.ts";
 import { sendPeerRequest } from "../../peers/index.ts";
 import type { Address, Clock, Logger, PeerNetwork, Timers } from "../../ports.ts";
 import type { Lifetime } from "../../subsystem/index.ts";
@@ -63,7 +63,7 @@ export class StallArbiter {
   received({ nodeId, incarnation, isStalled, mayReturn, term, commit, proposals }: StallReport): void {
     const { metadata, loop, clock } = this.#options;
     const node = metadata.image.nodes.get(nodeId);
-    if (metadata.image.featureLevel < LEVELS.recovery || node?.incarnation !== incarnation) return;
+    if (node?.incarnation !== incarnation) return;
     if (term !== loop.basicStatus().term || commit < 0) return;
     const atMs = clock.monotonicMs();
     const stalledSinceMs = isStalled ? (this.#reports.get(nodeId)?.stalledSinceMs ?? atMs) : null;
@@ -117,7 +117,7 @@ export class StallArbiter {
   /** Finds the nodes that complete a write now. Returns a function that cancels the callback. */
   #probe(done: (writable: ReadonlySet<NodeId>) => void): () => void {
     const { self, monitor, metadata, addressOf, network, timers } = this.#options;
-    const { nodes, featureLevel } = metadata.image;
+    const { nodes } = metadata.image;
     // The probe may wait for a write that is already in flight.
     const timeoutMs = 2 * monitor.slowMs;
     const open = new Set([...nodes.values()].filter(({ fenced }) => !fenced).map(({ nodeId }) => nodeId));
@@ -141,7 +141,7 @@ export class StallArbiter {
       if (node === self) monitor.confirmWritable((isWritable) => responded(node, isWritable));
       else if (address === undefined) responded(node, false);
       else {
-        sendPeerRequest({ ...DISK_PROBE, timeoutMs }, { network, featureLevel }, address, null, (result) =>
+        sendPeerRequest({ ...DISK_PROBE, timeoutMs }, { network }, address, null, (result) =>
           responded(node, !(result instanceof Error) && result.isWritable),
         );
       }

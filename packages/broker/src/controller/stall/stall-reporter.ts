@@ -13,7 +13,6 @@
 import type { BasicStatus, NodeId } from "@chronik/raft-core";
 import {
   electionContext,
-  LEVELS,
   leastInSync,
   type MetadataImage,
   NO_LEADER,
@@ -117,11 +116,10 @@ export class StallReporter {
     const proposals = this.#proposals;
     if (proposals.length > 0) this.#proposals = [];
     this.#proposalBytes = 0;
-    const { self, incarnation, monitor, image, raft, reportLocally, addressOf, network, logger } = this.#options;
+    const { self, incarnation, monitor, raft, reportLocally, addressOf, network, logger } = this.#options;
     if (!monitor.isSlow && !monitor.isStalled && !this.#isFailedOver && !this.#hasReportedStall) return;
-    const { featureLevel } = image();
     const { leader, term, commit } = raft();
-    if (featureLevel < LEVELS.recovery || leader === NO_NODE || this.#registration === undefined) return;
+    if (leader === NO_NODE || this.#registration === undefined) return;
     const mayReturn = this.#isFailedOver && this.#hasWaited();
     const report = { nodeId: self, incarnation, isStalled: monitor.isStalled, mayReturn, term, commit, proposals };
     this.#hasReportedStall ||= report.isStalled;
@@ -132,7 +130,7 @@ export class StallReporter {
     const address = addressOf(leader);
     if (address === undefined) return;
     this.#isSending = true;
-    sendPeerRequest(STALL_REPORT, { network, featureLevel }, address, report, (result) => {
+    sendPeerRequest(STALL_REPORT, { network }, address, report, (result) => {
       this.#isSending = false;
       // The next check sends another, and the transport logs a peer that stays unreachable.
       if (result instanceof Error) logger.debug("cannot report the disk's state", { reason: result.message });

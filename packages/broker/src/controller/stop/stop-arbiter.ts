@@ -8,7 +8,7 @@
 
 import type { NodeId } from "@chronik/raft-core";
 import { type MetadataImage, NO_NODE } from "../../metadata/index.ts";
-import { type PeerHandler, type PeerRequest, peerHandler, sendPeerRequest } from "../../peers/index.ts";
+import { type PeerHandler, peerHandler, sendPeerRequest } from "../../peers/index.ts";
 import type { PeerNetwork } from "../../ports.ts";
 import type { Quorum } from "../quorum/quorum.ts";
 import { decideStop } from "./decide-stop.ts";
@@ -39,18 +39,14 @@ export class StopArbiter {
     this.#options = options;
   }
 
-  /**
-   * Passes a request of this node to the controller. If the controller's version has no stop lease, this node decides
-   * in its place, which is equally safe because a decision depends on no state of the decider.
-   */
+  /** Passes a request of this node to the controller. */
   request(request: StopRequest, done: (decision: StopDecision) => void): void {
     const { self, quorum, network, leader } = this.#options;
     const controller = leader();
-    const featureLevel = this.#levelOf(controller, STOP_DECISION);
-    if (controller === self || featureLevel < STOP_DECISION.level) return this.#decide(request, done);
+    if (controller === self) return this.#decide(request, done);
     const address = controller === NO_NODE ? undefined : quorum.addressOf(controller);
     if (address === undefined) return done(NO_CONTROLLER);
-    sendPeerRequest(STOP_DECISION, { network, featureLevel }, address, request, (decision) =>
+    sendPeerRequest(STOP_DECISION, { network }, address, request, (decision) =>
       done(decision instanceof Error ? NO_CONTROLLER : decision),
     );
   }
@@ -71,25 +67,15 @@ export class StopArbiter {
     if (others.length === 0) return done(new Map());
     const claims = new Map<NodeId, StopClaim>();
     let pending = others.length;
-    for (const { nodeId, incarnation } of others) {
+    for (const { nodeId } of others) {
       const record = (claim: StopClaim | Error | undefined): void => {
         if (claim !== undefined && !(claim instanceof Error)) claims.set(nodeId, claim);
         if (--pending === 0) done(claims);
       };
-      const featureLevel = this.#levelOf(nodeId, STOP_CLAIM);
       const address = quorum.addressOf(nodeId);
       if (nodeId === self) record(ownClaim());
-      else if (featureLevel < STOP_CLAIM.level) record({ incarnation, state: "none", remainingMs: 0, waitingMs: 0 });
       else if (address === undefined) record(undefined);
-      else sendPeerRequest(STOP_CLAIM, { network, featureLevel }, address, null, record);
+      else sendPeerRequest(STOP_CLAIM, { network }, address, null, record);
     }
-  }
-
-  /**
-   * Returns the level that the node's version supports, or the request's level if that is unknown. An older version
-   * neither takes a lease nor responds to these requests.
-   */
-  #levelOf(node: NodeId, request: PeerRequest): number {
-    return this.#options.quorum.supportedLevels().get(node) ?? request.level;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A node's side of the lease to stop. The node alone remembers its lease, so the lease survives a controller change,
- * needs no feature level, and ends with the process.
+ * A node's side of the lease to stop. The node alone remembers its lease, so the lease survives a controller change
+ * and ends with the process.
  *
  * Invariants:
  * - The node reports a claim from before it sends a request until the request is denied or the lease has expired. Of

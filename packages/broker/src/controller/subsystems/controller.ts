@@ -1,4 +1,5 @@
 import { membersOf, type NodeId } from "@chronik/raft-core";
+import type { Scope } from "@chronik/wal/internal";
 import { FINALIZE_DELAY_MS } from "../../config/index.ts";
 import { logIgnoredConfigs } from "../../metadata/index.ts";
 import { authorizerOf } from "../../security/index.ts";
@@ -9,7 +10,8 @@ import { Controller } from "../duties/controller.ts";
 import { ControllerPlacement } from "../duties/controller-placement.ts";
 import { DefaultUncleanElections } from "../duties/default-unclean-elections.ts";
 import { removeExpiredTokens } from "../duties/expired-tokens.ts";
-import { FeatureUpgrade } from "../duties/feature-upgrade.ts";
+import { type FeatureUpgradeOptions, finalizeUpgrades } from "../duties/feature-upgrade.ts";
+import { setFirstLevel } from "../duties/first-level.ts";
 import { balanceLeaders } from "../duties/leader-balance.ts";
 import { growReplicas } from "../duties/replica-growth.ts";
 import { addControllerHandlers } from "../handlers/add-handlers.ts";
@@ -31,7 +33,11 @@ interface ControllerInputs {
 export interface ControllerSubsystem extends Subsystem {
   readonly controller: Controller;
   readonly placement: ControllerPlacement;
-  readonly featureUpgrade: FeatureUpgrade;
+  /**
+   * Called when this node has become the Raft leader. Calls back, possibly synchronously, once it can act as the
+   * controller, unless the returned scope is closed first.
+   */
+  takeOver(done: () => void): Scope;
   /** Calls back, possibly synchronously, once the cluster's first users exist or the wait for them has timed out. */
   whenUsersCreated(done: () => void): void;
 }
@@ -54,7 +60,6 @@ export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs)
     addressOf: services.addressOf,
   });
   const controller = makeController(node, inputs, placement);
-  const featureUpgrade = makeFeatureUpgrade(node, inputs);
   const shared = { ...ports, metadata };
   const uncleanElections = new DefaultUncleanElections({
     ...shared,
@@ -67,7 +72,11 @@ export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs)
   return {
     controller,
     placement,
-    featureUpgrade,
+    takeOver(done) {
+      const scope = open.child();
+      scope.run(setFirstLevel(metadata, ports.logger), done);
+      return scope;
+    },
     whenUsersCreated: (done) => open.run(waitForBootstrapUsers(bootstrapUsers), done),
     addHandlers: (add) => addControllerHandlers(add, { ...services, replicaConditions }, authorizerOf(services)),
     peerHandlers: [...placement.peerHandlers, ...uncleanElections.peerHandlers],
@@ -85,7 +94,7 @@ export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs)
       lifetime.run(growReplicas({ ...shared, offsetsTopicReplicationFactor: options.offsetsTopicReplicationFactor }));
       lifetime.run(uncleanElections.run());
       lifetime.run(rebalanceAfterJoins({ ...shared, config: () => config.autoRebalance }));
-      lifetime.keep(featureUpgrade);
+      lifetime.run(finalizeUpgrades(upgradeOptions(node, inputs)));
       lifetime.run(createBootstrapUsers(bootstrapUsers));
       const tokenCheckMs = options.delegationTokens?.checkIntervalMs;
       lifetime.run(removeExpiredTokens({ ...shared, time: services.retentionTime, intervalMs: tokenCheckMs }));
@@ -94,8 +103,8 @@ export function controllerSubsystem(node: NodeContext, inputs: ControllerInputs)
   };
 }
 
-function makeFeatureUpgrade({ ports, options }: NodeContext, { services, log }: ControllerInputs): FeatureUpgrade {
-  return new FeatureUpgrade({
+function upgradeOptions({ ports, options }: NodeContext, { services, log }: ControllerInputs): FeatureUpgradeOptions {
+  return {
     ...ports,
     nodeId: options.nodeId,
     incarnation: options.incarnation,
@@ -103,7 +112,7 @@ function makeFeatureUpgrade({ ports, options }: NodeContext, { services, log }: 
     loop: log.loop,
     supportedLevels: () => services.quorum.supportedLevels(),
     delayMs: options.finalizeDelayMs ?? FINALIZE_DELAY_MS,
-  });
+  };
 }
 
 function makeController(

@@ -12,7 +12,7 @@ import type { ClusterClock } from "./cluster-clock.ts";
 
 /** Interval once a majority agrees on the time. */
 const INTERVAL_MS = 30_000;
-/** Initial interval. It backs off, because older versions never respond. */
+/** Initial interval. It backs off, because a node may be down for long. */
 const FIRST_INTERVAL_MS = 1000;
 /** A reading with a longer round trip is too inaccurate to use. */
 const ROUND_TRIP_MS_MAX = 10_000;

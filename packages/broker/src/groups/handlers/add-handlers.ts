@@ -19,7 +19,7 @@ import { describeShareGroupOffsetsHandler } from "./share/describe-share-group-o
 import { initializeShareStateHandler } from "./share/initialize-share-state.ts";
 import { shareGroupDescribeHandler } from "./share/share-group-describe.ts";
 import { shareGroupHeartbeatHandler } from "./share/share-group-heartbeat.ts";
-import { shareGroupLookup } from "./share/share-group-lookup.ts";
+import type { FindShareGroup } from "./share/share-group-lookup.ts";
 import { syncGroupHandler } from "./sync-group.ts";
 import { txnOffsetCommitHandler } from "./txn-offset-commit.ts";
 
@@ -30,11 +30,11 @@ export function addGroupHandlers(
   { groups, shareOffsets }: { readonly groups: GroupCoordinator; readonly shareOffsets: ShareOffsetSources },
 ): void {
   add(joinGroupHandler(groups), syncGroupHandler(groups), heartbeatHandler(groups), leaveGroupHandler(groups));
-  add(consumerGroupHeartbeatHandler(groups, services), consumerGroupDescribeHandler(groups));
+  add(consumerGroupHeartbeatHandler(groups), consumerGroupDescribeHandler(groups));
   add(offsetCommitHandler(groups), txnOffsetCommitHandler(groups));
   add(offsetFetchHandler(groups), offsetDeleteHandler(groups));
   add(describeGroupsHandler(groups), listGroupsHandler(groups), deleteGroupsHandler(groups));
-  const find = shareGroupLookup(groups.shareGroups, services);
+  const find: FindShareGroup = (groupId, options) => groups.shareGroups.find(groupId, options);
   add(shareGroupHeartbeatHandler(find), shareGroupDescribeHandler(find, services));
   add(describeShareGroupOffsetsHandler(find, services, shareOffsets));
   add(initializeShareStateHandler(find, services));

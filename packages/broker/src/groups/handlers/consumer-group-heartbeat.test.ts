@@ -1,20 +1,18 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, test } from "vitest";
 import { call } from "../../coordinator/testing/handler-call.ts";
-import { LEVELS } from "../../metadata/feature-level.ts";
-import { EMPTY_IMAGE } from "../../metadata/image.ts";
 import { CoordinatorBench } from "../testing/coordinator-bench.ts";
 import { consumerGroupHeartbeatHandler } from "./consumer-group-heartbeat.ts";
 
-const { INVALID_REQUEST, NONE, UNSUPPORTED_ASSIGNOR, UNSUPPORTED_VERSION } = errorCodes;
+const { INVALID_REQUEST, NONE, UNSUPPORTED_ASSIGNOR } = errorCodes;
 
 /** The fields required to join, except the subscription. */
 const JOIN = { groupId: "group", memberId: "a", memberEpoch: 0, rebalanceTimeoutMs: 60_000, topicPartitions: [] };
 
 /** Topic `orders` has four partitions. */
-function setUp(featureLevel: number = LEVELS.consumerGroups, bench = new CoordinatorBench()) {
+function setUp(bench = new CoordinatorBench()) {
   const groups = bench.lead(0);
-  const handler = consumerGroupHeartbeatHandler(groups, { image: () => ({ ...EMPTY_IMAGE, featureLevel }) });
+  const handler = consumerGroupHeartbeatHandler(groups);
   const heartbeat = (more: object) => {
     const sent = call(handler, 1, { ...JOIN, ...more });
     bench.turns.endTurn();
@@ -32,7 +30,7 @@ describe("ConsumerGroupHeartbeat", () => {
       sizeMax: 9,
       assignors: ["range"],
     } as const;
-    const { groups, heartbeat } = setUp(LEVELS.consumerGroups, new CoordinatorBench({ groups: { consumers } }));
+    const { groups, heartbeat } = setUp(new CoordinatorBench({ groups: { consumers } }));
     expect(heartbeat({ subscribedTopicNames: ["orders"], serverAssignor: "uniform" })).toMatchObject({
       errorCode: errorCodes.UNSUPPORTED_ASSIGNOR,
       errorMessage: "assignor uniform is not in group.consumer.assignors; use one of: range",
@@ -75,13 +73,5 @@ describe("ConsumerGroupHeartbeat", () => {
   ])("%j is rejected with a reason", (wrong, errorCode) => {
     const response = setUp().heartbeat({ subscribedTopicNames: ["orders"], ...wrong });
     expect(response).toMatchObject({ errorCode, errorMessage: expect.any(String) });
-  });
-
-  test("is rejected until all nodes support the consumer protocol", () => {
-    const response = setUp(LEVELS.consumerGroups - 1).heartbeat({ subscribedTopicNames: ["orders"] });
-    expect(response).toMatchObject({
-      errorCode: UNSUPPORTED_VERSION,
-      errorMessage: expect.stringContaining("all nodes"),
-    });
   });
 });

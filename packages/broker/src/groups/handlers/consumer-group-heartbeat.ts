@@ -1,17 +1,9 @@
 import { consumerGroupHeartbeat, errorCodes, type RequestOf } from "@chronik/kafka-protocol";
-import { LEVELS } from "../../metadata/index.ts";
-import type { Services } from "../../requests/index.ts";
 import { type Handler, handler } from "../../requests/index.ts";
 import { failedHeartbeat, type HeartbeatResult } from "../consumer/heartbeat-messages.ts";
 import { LEAVE_STATIC_MEMBER_EPOCH } from "../consumer/member.ts";
 import { partitionsOf } from "../consumer/owned-partitions.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
-
-/** Older nodes could not read the records of these groups. */
-const FEATURE_LEVEL_TOO_LOW = failedHeartbeat(
-  errorCodes.UNSUPPORTED_VERSION,
-  "the consumer group protocol is available once all nodes of the cluster run a version that supports it",
-);
 
 /** A member's topic names are stored in one record, which must fit into a batch. */
 export const TOPIC_NAMES_LENGTH_MAX = 256 * 1024;
@@ -26,14 +18,10 @@ type Request = RequestOf<typeof consumerGroupHeartbeat>;
  *
  * Version notes: from v1 on the client generates the member id (KIP-1082) and may subscribe by regular expression.
  */
-export function consumerGroupHeartbeatHandler(
-  groups: GroupCoordinator,
-  { image }: Pick<Services, "image">,
-): Handler<typeof consumerGroupHeartbeat> {
+export function consumerGroupHeartbeatHandler(groups: GroupCoordinator): Handler<typeof consumerGroupHeartbeat> {
   return handler(consumerGroupHeartbeat, (request, context, respond) => {
     const { apiVersion, clientId, clientHost } = context;
-    const isOffered = image().featureLevel >= LEVELS.consumerGroups;
-    const rejection = isOffered ? validate(request, apiVersion, groups.assignors) : FEATURE_LEVEL_TOO_LOW;
+    const rejection = validate(request, apiVersion, groups.assignors);
     if (rejection !== null) return respond(toResponse(rejection));
     const { rebalanceTimeoutMs, topicPartitions } = request;
     const heartbeat = {

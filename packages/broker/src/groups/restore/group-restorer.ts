@@ -90,7 +90,7 @@ export class GroupRestorer {
     if (leader === options.nodeId) return this.#local.restore(request.topicId, request, done);
     const address = addressOf(leader);
     if (address === undefined) return done(errorCodes.COORDINATOR_NOT_AVAILABLE);
-    const sender = { network: ports.network, featureLevel: image().featureLevel };
+    const sender = { network: ports.network };
     sendPeerRequest(RESTORE_GROUP, sender, address, request, (result) =>
       done(result instanceof Error ? errorCodes.NETWORK_EXCEPTION : result.error),
     );

@@ -17,7 +17,6 @@ export const GROUP_OPTIONS: GroupOptions = {
   topicRetentionMs: () => 7 * 24 * 3600 * 1000,
   offsetsRetentionCheckIntervalMs: 600_000,
   migrationPolicy: "bidirectional",
-  mayMixProtocols: () => true,
   consumers: { sessionTimeoutMs: 45_000, heartbeatIntervalMs: 5000, sizeMax: 100 },
 };
 

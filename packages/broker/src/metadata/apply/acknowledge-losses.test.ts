@@ -4,6 +4,7 @@ import { LEVELS } from "../feature-level.ts";
 import { firstLostOffset, unacknowledgedLoss } from "../log-losses.ts";
 import { decodeSnapshot, encodeSnapshot } from "../snapshot-codec.ts";
 import { TestCluster, TOPIC_ID } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 
 function clusterAt(featureLevel: number): TestCluster {
   const cluster = new TestCluster();
@@ -19,7 +20,7 @@ function acknowledge(cluster: TestCluster, leaderEpoch: number): number {
 const lossOf = (cluster: TestCluster) => unacknowledgedLoss(cluster.partition());
 
 test("only the last loss can be acknowledged, which covers the earlier ones and keeps their history", () => {
-  const cluster = clusterAt(LEVELS.safeguards);
+  const cluster = clusterAt(OLD_LEVELS.safeguards);
   expect([lossOf(cluster), acknowledge(cluster, 0)]).toEqual([null, errorCodes.FENCED_LEADER_EPOCH]);
   cluster.truncate(1, 10);
   cluster.truncate(1, 30);
@@ -33,7 +34,7 @@ test("only the last loss can be acknowledged, which covers the earlier ones and 
 });
 
 test.each([true, false])("a loss that is acknowledged (%s) stays so through elections, moves and snapshots", (acks) => {
-  const cluster = clusterAt(LEVELS.safeguards);
+  const cluster = clusterAt(OLD_LEVELS.safeguards);
   cluster.truncate(1, 10);
   if (acks) acknowledge(cluster, 1);
   const before = lossOf(cluster);
@@ -47,14 +48,17 @@ test.each([true, false])("a loss that is acknowledged (%s) stays so through elec
   expect(lossOf(cluster)).toEqual(before);
 });
 
-test.each([LEVELS.shareGroups, LEVELS.backup])("a loss at level %i is not open, and stores nothing new", (level) => {
-  const cluster = clusterAt(level);
-  cluster.truncate(1, 10);
-  expect(cluster.partition()).not.toHaveProperty("lossReview");
-  cluster.do({ kind: "setFeatureLevel", level: LEVELS.safeguards });
-  expect(lossOf(cluster)).toEqual({ partition: 0, leaderEpoch: 1, firstOffset: 10, isOpen: false });
-  expect([acknowledge(cluster, 1), lossOf(cluster)]).toEqual([errorCodes.NONE, null]);
-});
+test.each([OLD_LEVELS.shareGroups, OLD_LEVELS.backup])(
+  "a loss at level %i is not open, and stores nothing new",
+  (level) => {
+    const cluster = clusterAt(level);
+    cluster.truncate(1, 10);
+    expect(cluster.partition()).not.toHaveProperty("lossReview");
+    cluster.do({ kind: "setFeatureLevel", level: OLD_LEVELS.safeguards });
+    expect(lossOf(cluster)).toEqual({ partition: 0, leaderEpoch: 1, firstOffset: 10, isOpen: false });
+    expect([acknowledge(cluster, 1), lossOf(cluster)]).toEqual([errorCodes.NONE, null]);
+  },
+);
 
 function recordGap(cluster: TestCluster, gapOffset: number): void {
   const { leaderEpoch, sealed: before } = cluster.partition();
@@ -64,7 +68,7 @@ function recordGap(cluster: TestCluster, gapOffset: number): void {
 }
 
 test("a gap is an open loss that rewinds no position, and an acknowledgment covers no later one", () => {
-  const cluster = clusterAt(LEVELS.recovery);
+  const cluster = clusterAt(LEVELS.oldest);
   recordGap(cluster, 20);
   recordGap(cluster, 30);
   cluster.image = decodeSnapshot(encodeSnapshot({ image: cluster.image, appliedRequests: [] })).image;

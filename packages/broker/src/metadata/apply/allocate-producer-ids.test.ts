@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
-import { LEVELS } from "../feature-level.ts";
 import { EMPTY_IMAGE } from "../image.ts";
 import { TestCluster } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 import { PRODUCER_ID_BLOCK_MAX } from "./allocate-producer-ids.ts";
 
 describe("allocateProducerIds", () => {
@@ -16,7 +16,7 @@ describe("allocateProducerIds", () => {
 
   it("starts a block at the requested minimum, but never below the counter", () => {
     const cluster = new TestCluster();
-    cluster.image = { ...EMPTY_IMAGE, featureLevel: LEVELS.safeRecovery };
+    cluster.image = { ...EMPTY_IMAGE, featureLevel: OLD_LEVELS.safeRecovery };
     const allocate = (minProducerId: number) =>
       cluster.apply({ kind: "allocateProducerIds", count: 1000, minProducerId }).firstProducerId;
     expect([allocate(2 ** 50), allocate(5)]).toEqual([2 ** 50, 2 ** 50 + 1000]);

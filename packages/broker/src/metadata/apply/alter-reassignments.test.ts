@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
-import { LEVELS } from "../feature-level.ts";
 import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 
 /** Formats `replicas +adding −removing`, followed by {@link TestCluster.state}. */
 function show(cluster: TestCluster): string {
@@ -51,7 +51,7 @@ describe("a reassignment", () => {
 
   it("removes replicas immediately at a feature level without verification", () => {
     const cluster = clusterOn(1, 2);
-    cluster.image = { ...cluster.image, featureLevel: LEVELS.verifiedRemovals - 1 };
+    cluster.image = { ...cluster.image, featureLevel: OLD_LEVELS.verifiedRemovals - 1 };
     cluster.startReassignment(2);
     expect(show(cluster)).toBe("2 | 2@1 [2]");
   });
@@ -139,7 +139,7 @@ describe("a reassignment", () => {
 
     it("is still canceled below the feature level of that rule", () => {
       const made = new TestCluster();
-      made.image = { ...made.image, featureLevel: LEVELS.operations };
+      made.image = { ...made.image, featureLevel: OLD_LEVELS.operations };
       for (const nodeId of [1, 2, 3, 4]) made.do(registerNode(nodeId, { minInsyncReplicas: 2 }));
       made.topicOn(1, 2, 3).reassign(1, 2, 3, 4);
       made.changeIsr(3, 4);
@@ -263,7 +263,7 @@ describe("a partition created with too few nodes", () => {
 
   it("records its desired replica count only from the required feature level", () => {
     const cluster = new TestCluster();
-    cluster.image = { ...cluster.image, featureLevel: LEVELS.keepsCopies };
+    cluster.image = { ...cluster.image, featureLevel: OLD_LEVELS.keepsCopies };
     cluster.register(1, 2).topicOn(1).reassign(2, 1);
     expect(cluster.partition()).not.toHaveProperty("replicasWanted");
   });

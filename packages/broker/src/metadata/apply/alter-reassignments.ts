@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import type { AlterReassignments, Move, Reassignment } from "../command.ts";
-import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage, PartitionImage } from "../image.ts";
+import { followsOldRule } from "../replay/old-rules.ts";
 import { type Rejection, validateReplicas } from "./assignments.ts";
 import { changeEach } from "./change-each.ts";
 import { updatePartition } from "./election.ts";
@@ -56,7 +56,7 @@ function reassign(
   const assignment = assignmentFor(image, partition, target);
   const staysIn = (nodes: readonly NodeId[]) => nodes.filter((nodeId) => assignment.replicas.includes(nodeId));
   const holders = [...partition.isr, ...(partition.elr ?? [])];
-  const needed = image.featureLevel >= LEVELS.keepsCopies ? copiesNeeded(partition, assignment, context) : 1;
+  const needed = followsOldRule(image, "keepsOneCopy") ? 1 : copiesNeeded(partition, assignment, context);
   if (staysIn(partition.isr).length === 0 || staysIn(holders).length < needed) {
     const have = holders.length === 1 ? `node ${holders} has` : `nodes ${holders} have`;
     const message =
@@ -64,13 +64,13 @@ function reassign(
       `replicas: at least ${needed} must remain, one of them in sync`;
     return { error: errorCodes.INVALID_REPLICA_ASSIGNMENT, message };
   }
-  const isManual = !wanted.grows && wanted.rebalancesFor === undefined && image.featureLevel >= LEVELS.accidents;
+  const isManual = !wanted.grows && wanted.rebalancesFor === undefined && !followsOldRule(image, "forgetsReplicaCount");
   return updatePartition(partition, { assignment, ...(isManual && { replicasWanted: target.length }) }, context);
 }
 
 function assignmentFor(image: MetadataImage, partition: PartitionImage, target: readonly NodeId[]): Assignment {
   const assignment = towards(partition, target);
-  if (image.featureLevel < LEVELS.verifiedRemovals || !removesWithoutCopy(partition, assignment)) return assignment;
+  if (followsOldRule(image, "removesUnverified") || !removesWithoutCopy(partition, assignment)) return assignment;
   return { ...assignment, reassignment: { ...assignment.reassignment!, needsVerification: true } };
 }
 
@@ -85,7 +85,7 @@ function copiesNeeded(partition: PartitionImage, assignment: Assignment, context
 }
 
 /** Returns null if no move is expected, or if that move is in progress. */
-export function validateExpectedMove(partition: PartitionImage, expected: Move | undefined): Rejection | null {
+function validateExpectedMove(partition: PartitionImage, expected: Move | undefined): Rejection | null {
   if (expected === undefined) return null;
   const [from, to] = [originalReplicas(partition), targetReplicas(partition)];
   const hasSameOrigin = from.length === expected.from.length && without(from, expected.from).length === 0;

@@ -2,8 +2,8 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { ACKNOWLEDGED_EARLY } from "../acknowledged-early.ts";
 import type { AlterTopicConfigs, ConfigChange } from "../command.ts";
-import { LEVELS } from "../feature-level.ts";
 import { createTopic, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 
 type Operation = ConfigChange["operation"];
 
@@ -67,11 +67,11 @@ describe("alterTopicConfigs", () => {
 
   it("does so from the feature level at which the maximum value means no early acknowledgments", () => {
     const cluster = new TestCluster().register(1);
-    cluster.image = { ...cluster.image, featureLevel: LEVELS.accidents };
+    cluster.image = { ...cluster.image, featureLevel: OLD_LEVELS.accidents };
     cluster.do(createTopic({ configs: [{ name: "flush.messages", value: "9223372036854775807" }] }));
     cluster.do(alter([["flush.messages", "delete"]]));
     expect(configsOf(cluster)).toEqual({ "flush.messages": "1" });
-    cluster.do({ kind: "setFeatureLevel", level: LEVELS.kafkaConfigs });
+    cluster.do({ kind: "setFeatureLevel", level: OLD_LEVELS.kafkaConfigs });
     expect(configsOf(cluster)).toEqual({ "flush.messages": "1", [ACKNOWLEDGED_EARLY]: "true" });
   });
 

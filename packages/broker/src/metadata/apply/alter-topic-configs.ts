@@ -1,11 +1,12 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { DELETION_PROTECTION } from "@chronik/kafka-protocol/internal";
 import { ownTopicConfig } from "../../config/index.ts";
-import { ACKNOWLEDGED_EARLY, keepFlushMessages, rememberEarlyAcks } from "../acknowledged-early.ts";
+import { ACKNOWLEDGED_EARLY, rememberEarlyAcks } from "../acknowledged-early.ts";
 import type { AlterTopicConfigs } from "../command.ts";
-import { checkRetention, isEnforcedByLog, retentionToPin } from "../deletion-protection.ts";
-import { LEVELS } from "../feature-level.ts";
+import { checkRetention, retentionToPin } from "../deletion-protection.ts";
 import type { MetadataImage } from "../image.ts";
+import { keepFlushMessages } from "../replay/flush-messages.ts";
+import { followsOldRule } from "../replay/old-rules.ts";
 import { scheduleChangeProblem } from "../schedule-topics.ts";
 import { tieringChangeProblem, withoutTieredStarts } from "../tiered-storage.ts";
 import { changeConfig, isSameConfigs } from "./change-config.ts";
@@ -31,7 +32,7 @@ export function applyAlterTopicConfigs(
     const problem = changeConfig(configs, change, rules.topicConfigListDefault(change.name));
     if (problem !== null) return reject(image, errorCodes.INVALID_CONFIG, problem);
   }
-  if (image.featureLevel < LEVELS.kafkaConfigs) keepFlushMessages(topic.configs, configs);
+  keepFlushMessages(image, topic.configs, configs);
   const { inherited = [] } = command;
   for (const { name, value } of retentionToPin({ ...topic, configs }, inherited)) configs.set(name, value);
   const wanted = Array.from(configs, ([name, value]) => ({ name, value }));
@@ -40,7 +41,7 @@ export function applyAlterTopicConfigs(
     scheduleChangeProblem(topic.configs, configs) ??
     tieringChangeProblem(topic, configs);
   if (invalid !== null) return reject(image, errorCodes.INVALID_CONFIG, invalid);
-  const denied = isEnforcedByLog(image) ? checkRetention(image, topic, configs, inherited) : null;
+  const denied = followsOldRule(image, "ignoresProtection") ? null : checkRetention(topic, configs, inherited);
   if (denied !== null) return { image, result: denied };
   rememberEarlyAcks(image, configs, topic.configs);
   if (isSameConfigs(configs, topic.configs)) return accept(image);

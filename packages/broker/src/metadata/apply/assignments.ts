@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { isCordoned } from "../cordoned-nodes.ts";
-import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage, NodeRegistration, PartitionImage } from "../image.ts";
+import { followsOldRule } from "../replay/old-rules.ts";
 import { electLeader } from "./election.ts";
 import { furtherReplicas } from "./further-replicas.ts";
 import { countMachines } from "./machines.ts";
@@ -71,7 +71,6 @@ function replicasOn(
   return Math.min(available.length, Math.max(apart, replicationFactor - otherMachines));
 }
 
-/** Offline nodes count only from feature level `accidents`: a replay must reject what was rejected originally. */
 function validateFactor(
   { nodes, featureLevel }: MetadataImage,
   { replicationFactor, liveCount }: { readonly replicationFactor: number; readonly liveCount: number },
@@ -80,7 +79,7 @@ function validateFactor(
     return `the replication factor must be a positive number, not ${replicationFactor}`;
   }
   if (liveCount === 0) return "all nodes are down";
-  if (replicationFactor <= (featureLevel >= LEVELS.accidents ? nodes.size : liveCount)) return null;
+  if (replicationFactor <= (followsOldRule({ featureLevel }, "needsLiveNodes") ? liveCount : nodes.size)) return null;
   const known = `${nodes.size} registered, ${liveCount} of them up`;
   return (
     `replication factor ${replicationFactor} exceeds the number of nodes, ${known}; start more nodes, ` +

@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import type { CreatePartitions } from "../command.ts";
-import { LEVELS } from "../feature-level.ts";
 import { createTopic, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 import { PARTITION_COUNT_MAX } from "./assignments.ts";
 
 const grow = (overrides: Partial<CreatePartitions>): CreatePartitions => ({
@@ -85,7 +85,7 @@ describe("createPartitions", () => {
 
   it("rejects that below the required feature level", () => {
     const cluster = withTwoPartitions();
-    cluster.image = { ...cluster.image, featureLevel: LEVELS.keepsCopies };
+    cluster.image = { ...cluster.image, featureLevel: OLD_LEVELS.keepsCopies };
     cluster.fence(2, 3);
     expect(cluster.apply(grow({})).error).toBe(errorCodes.INVALID_REPLICATION_FACTOR);
   });

@@ -1,7 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { CreatePartitions } from "../command.ts";
-import { checkProtection, isEnforcedByLog } from "../deletion-protection.ts";
+import { checkProtection } from "../deletion-protection.ts";
 import type { MetadataImage, TopicImage } from "../image.ts";
+import { followsOldRule } from "../replay/old-rules.ts";
 import { checkSchedulePartitions } from "../schedule-topics.ts";
 import { checkAssignments, newPartition, PARTITION_COUNT_MAX, type Placement, placeOnNodes } from "./assignments.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
@@ -13,7 +14,7 @@ import { targetReplicas } from "./reassignment.ts";
 export function applyCreatePartitions(image: MetadataImage, command: CreatePartitions): Outcome {
   const topic = image.topics.get(command.topicId);
   if (topic === undefined) return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${command.topicId}`);
-  const denied = isEnforcedByLog(image) ? checkProtection(image, topic, "grow") : null;
+  const denied = followsOldRule(image, "ignoresProtection") ? null : checkProtection(topic, "grow");
   if (denied !== null) return { image, result: denied };
   const placement =
     checkSchedulePartitions(topic.configs, command.partitionCount) ?? placeReplicas(image, topic, command);

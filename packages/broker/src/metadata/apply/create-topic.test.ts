@@ -1,8 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import type { CreateTopic } from "../command.ts";
-import { LEVELS } from "../feature-level.ts";
 import { createTopic, registerNode, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 import { PARTITION_COUNT_MAX } from "./assignments.ts";
 
 const OTHER_ID = "f".repeat(32);
@@ -135,7 +135,7 @@ describe("createTopic while nodes are down", () => {
 
   it("is still rejected below the required feature level", () => {
     const cluster = new TestCluster();
-    cluster.image = { ...cluster.image, featureLevel: LEVELS.keepsCopies };
+    cluster.image = { ...cluster.image, featureLevel: OLD_LEVELS.keepsCopies };
     cluster.register(1, 2, 3).fence(3);
     expect(cluster.apply(createTopic({ replicationFactor: 3 })).error).toBe(errorCodes.INVALID_REPLICATION_FACTOR);
   });

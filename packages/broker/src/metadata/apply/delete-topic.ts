@@ -1,9 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { DeleteTopic, PurgeTopics, RecordOutcome } from "../command.ts";
 import { awaitsOutcome, deletedTopicsByName, withStoredTopics } from "../deleted-topics.ts";
-import { checkProtection, isEnforcedByLog } from "../deletion-protection.ts";
+import { checkProtection } from "../deletion-protection.ts";
 import type { MetadataImage, TopicImage } from "../image.ts";
 import { isProtectedByDefault } from "../internal-topics.ts";
+import { followsOldRule } from "../replay/old-rules.ts";
 import { updatePartition } from "./election.ts";
 import { electionContext } from "./election-configs.ts";
 import { accept, type Outcome, reject } from "./outcome.ts";
@@ -14,7 +15,7 @@ export function applyDeleteTopic(image: MetadataImage, command: DeleteTopic): Ou
   if (topic === undefined) {
     return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic has the id ${command.topicId}`);
   }
-  const denied = isEnforcedByLog(image) ? checkProtection(image, topic, "delete") : null;
+  const denied = followsOldRule(image, "ignoresProtection") ? null : checkProtection(topic, "delete");
   if (denied !== null) return { image, result: denied };
   // A topic that is being restored has no acknowledged records, and an internal one cannot be restored on its own.
   const isKept = command.timeMs !== undefined && topic.restore === undefined && !isProtectedByDefault(topic);

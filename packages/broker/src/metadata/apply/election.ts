@@ -15,8 +15,8 @@
 
 import type { NodeId } from "@chronik/raft-core";
 import { storedTopics, withStoredTopics } from "../deleted-topics.ts";
-import { LEVELS } from "../feature-level.ts";
 import { type MetadataImage, NO_LEADER, type PartitionImage, type TopicId, type TopicImage } from "../image.ts";
+import { followsOldRule } from "../replay/old-rules.ts";
 import { electionContext } from "./election-configs.ts";
 import { type ElectionContext, eligibleAfter } from "./eligible-replicas.ts";
 import { type Assignment, settled } from "./reassignment.ts";
@@ -98,7 +98,7 @@ function updateCleanly(before: PartitionImage, update: PartitionUpdate, context:
   const stillAwaits = leader === NO_LEADER ? awaitsDirectoryId : undefined;
   const suspects = unprovenNodes.filter((nodeId) => nodeId !== leader);
   const replicasWanted = update.replicasWanted ?? before.replicasWanted;
-  const sinceEpoch = newEpoch && context.featureLevel >= LEVELS.safeOperations ? before.leaderEpoch : undefined;
+  const sinceEpoch = newEpoch && !followsOldRule(context, "forgetsLeaderStart") ? before.leaderEpoch : undefined;
   const leaderSinceEpoch = keepsLeader ? (before.leaderSinceEpoch ?? sinceEpoch) : undefined;
   const after: PartitionImage = {
     partition: before.partition,

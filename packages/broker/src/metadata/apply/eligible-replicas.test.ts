@@ -105,7 +105,7 @@ describe("eligible leader replicas (KIP-966)", () => {
 
   it("depend on the leader's own default until the nodes share their settings", () => {
     const made = cluster();
-    made.image = { ...made.image, featureLevel: LEVELS.recovery };
+    made.image = { ...made.image, featureLevel: LEVELS.oldest };
     made.changeIsr(1);
     const { nodeEpoch: previousNodeEpoch } = made.node(1);
     made.do(registerNode(1, { incarnation: "again", previousNodeEpoch, minInsyncReplicas: 1 }));

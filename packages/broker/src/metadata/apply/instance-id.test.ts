@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { LEVELS } from "../feature-level.ts";
 import { EMPTY_IMAGE } from "../image.ts";
 import { decodeSnapshot, encodeSnapshot } from "../snapshot-codec.ts";
 import { registerNode, TestCluster } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 
 describe("the cluster instance id", () => {
   it("is the first registered incarnation, and never changes", () => {
@@ -18,11 +18,11 @@ describe("the cluster instance id", () => {
 
   it("is assigned to an existing cluster once all nodes support it", () => {
     const cluster = new TestCluster();
-    cluster.image = { ...EMPTY_IMAGE, featureLevel: LEVELS.keepsCopies };
+    cluster.image = { ...EMPTY_IMAGE, featureLevel: OLD_LEVELS.keepsCopies };
     cluster.register(3, 1);
     cluster.restart(3);
     expect(cluster.image.clusterInstanceId).toBeUndefined();
-    cluster.do({ kind: "setFeatureLevel", level: LEVELS.accidents });
+    cluster.do({ kind: "setFeatureLevel", level: OLD_LEVELS.accidents });
     expect(cluster.image.clusterInstanceId).toBe("1-first");
   });
 });

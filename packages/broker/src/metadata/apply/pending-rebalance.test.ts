@@ -1,10 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
-import { LEVELS } from "../feature-level.ts";
 import { decodeSnapshot, encodeSnapshot } from "../snapshot-codec.ts";
 import { registerNode, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 
-function joinedBy(nodeId: number, featureLevel: number = LEVELS.balancing): TestCluster {
+function joinedBy(nodeId: number, featureLevel: number = OLD_LEVELS.balancing): TestCluster {
   const cluster = new TestCluster();
   cluster.image = { ...cluster.image, featureLevel };
   for (const initial of [1, 2]) cluster.do(registerNode(initial));
@@ -20,7 +20,7 @@ function step(cluster: TestCluster, ...target: number[]): number {
 
 describe("a pending rebalance", () => {
   it("is not recorded while older nodes may be members", () => {
-    expect(joinedBy(3, LEVELS.mixedGroups).image.pendingRebalance).toBeUndefined();
+    expect(joinedBy(3, OLD_LEVELS.mixedGroups).image.pendingRebalance).toBeUndefined();
   });
 
   it("survives a snapshot, and stays pending for a node that joined after the last plan", () => {

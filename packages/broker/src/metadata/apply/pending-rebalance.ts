@@ -4,14 +4,15 @@
  *
  * Only a node's first registration counts as joining, so a drained node that restarts is not refilled.
  */
+
 import type { NodeId } from "@chronik/raft-core";
-import { LEVELS } from "../feature-level.ts";
 import type { MetadataImage } from "../image.ts";
+import { followsOldRule } from "../replay/old-rules.ts";
 import { without } from "./reassignment.ts";
 
 /** A node that joins before the first topic exists gets its share when topics are created. */
 export function withJoined(image: MetadataImage, nodeId: NodeId): MetadataImage {
-  if (image.featureLevel < LEVELS.balancing || image.topics.size === 0) return image;
+  if (followsOldRule(image, "ignoresJoinedNodes") || image.topics.size === 0) return image;
   const { joined = [], hasStarted = false } = image.pendingRebalance ?? {};
   return { ...image, pendingRebalance: { joined: [...joined, nodeId], hasStarted } };
 }

@@ -1,7 +1,7 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
-import { LEVELS } from "../feature-level.ts";
 import { createTopic, FIRST_PARTITION, TestCluster, TOPIC_ID } from "../testing/cluster.ts";
+import { OLD_LEVELS } from "../testing/old-levels.ts";
 
 const ASKS = [{ name: "unclean.leader.election.enable", value: "true" }];
 
@@ -110,7 +110,7 @@ describe("an unclean election", () => {
 
   it("does not elect a failed replica below feature level safeRecovery", () => {
     const cluster = offline(ASKS);
-    cluster.image = { ...cluster.image, featureLevel: LEVELS.safeRecovery - 1 };
+    cluster.image = { ...cluster.image, featureLevel: OLD_LEVELS.safeRecovery - 1 };
     offer(cluster, 2, [0, 5]);
     cluster.fail(2);
     offer(cluster, 3, [0, 3]);

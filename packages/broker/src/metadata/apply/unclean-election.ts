@@ -6,14 +6,15 @@
  * replica reports these in an offer command. Logs do not change without a leader, so an offer is valid as long as its
  * process runs. The winner is elected by the command that adds the last offer or removes the last missing candidate.
  *
- * From feature level `safeRecovery` on, failed replicas are candidates too: each offers the intact prefix of its log,
+ * Failed replicas are candidates too: each offers the intact prefix of its log,
  * or an empty log if it can read nothing. A failed replica that offers an empty log is never elected.
  */
+
 import type { NodeId } from "@chronik/raft-core";
 import { ownTopicConfig } from "../../config/index.ts";
-import { LEVELS } from "../feature-level.ts";
 import { NO_LEADER, type PartitionImage, type ReplicaOffer, type TopicImage, type UncleanElections } from "../image.ts";
 import { withLoss } from "../log-losses.ts";
+import { followsOldRule } from "../replay/old-rules.ts";
 import type { ElectionContext } from "./eligible-replicas.ts";
 import { awaitsComparison, electByComparison, further } from "./unproven-replicas.ts";
 
@@ -38,7 +39,8 @@ export function uncleanCandidates(
   { nodes, featureLevel }: Pick<ElectionContext, "nodes" | "featureLevel">,
 ): readonly NodeId[] {
   const live = replicas.filter((nodeId) => nodes.get(nodeId)?.fenced === false);
-  return featureLevel >= LEVELS.safeRecovery ? live : live.filter((nodeId) => !failed?.includes(nodeId));
+  if (!followsOldRule({ featureLevel }, "excludesFailedReplicas")) return live;
+  return live.filter((nodeId) => !failed?.includes(nodeId));
 }
 
 /** Whether the replica that made this offer may win an unclean election. */

@@ -23,6 +23,6 @@ export function askPeers<Body, Response>(
     };
     const address = addressOf(nodeId);
     if (address === undefined) onResult(null);
-    else sendPeerRequest(request, { network, featureLevel: image.featureLevel }, address, body, onResult);
+    else sendPeerRequest(request, { network }, address, body, onResult);
   }
 }

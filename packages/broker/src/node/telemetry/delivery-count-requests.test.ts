@@ -1,5 +1,4 @@
 import { expect, test, vi } from "vitest";
-import { LEVELS } from "../../metadata/feature-level.ts";
 import type { MetadataImage } from "../../metadata/image.ts";
 import { DeliveryCounters, type ShareDeliveryView } from "../../share/delivery/view.ts";
 import { deliveryCountsHandler, requestDeliveryCounts } from "./delivery-count-requests.ts";
@@ -17,7 +16,7 @@ function viewOf(partition: number): ShareDeliveryView {
 test("collects one group's counts from all nodes, and reports those that do not respond", () => {
   const nodes = new Map([1, 2, 3].map((nodeId) => [nodeId, { nodeId, fenced: false }]));
   const others: OtherNodes = {
-    image: { nodes, featureLevel: LEVELS.shareGroups } as unknown as MetadataImage,
+    image: { nodes } as unknown as MetadataImage,
     addressOf: (node) => ({ host: "127.0.0.1", port: node }),
     network: {
       ask({ port }, request, done) {

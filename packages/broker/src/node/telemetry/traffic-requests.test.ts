@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { LEVELS } from "../../metadata/feature-level.ts";
 import type { MetadataImage } from "../../metadata/image.ts";
 import type { OtherNodes } from "./remote-partitions.ts";
 import { type PeerTraffic, requestTraffic, trafficHandler } from "./traffic-requests.ts";
@@ -7,10 +6,10 @@ import { type PeerTraffic, requestTraffic, trafficHandler } from "./traffic-requ
 const COUNTS = { recordsIn: 3, bytesIn: 2 ** 40, bytesOut: 7 };
 
 /** Node 2 responds, 3 times out, 4 sends a malformed response, 5 has no known address, and 6 is fenced. */
-function collect(featureLevel: number): PeerTraffic | undefined {
+function collect(): PeerTraffic | undefined {
   const nodes = new Map([1, 2, 3, 4, 5, 6].map((nodeId) => [nodeId, { nodeId, fenced: nodeId === 6 }]));
   const others: OtherNodes = {
-    image: { nodes, featureLevel } as unknown as MetadataImage,
+    image: { nodes } as unknown as MetadataImage,
     addressOf: (node) => (node === 5 ? undefined : { host: "127.0.0.1", port: node }),
     network: {
       ask({ port }, request, done) {
@@ -27,9 +26,5 @@ function collect(featureLevel: number): PeerTraffic | undefined {
 }
 
 test("collects the counters of the other unfenced nodes", () => {
-  expect(Object.fromEntries(collect(LEVELS.balancing)!)).toEqual({ 2: COUNTS, 3: null, 4: null, 5: null });
-});
-
-test("sends no request while some node may not support it", () => {
-  expect(collect(LEVELS.mixedGroups)!.get(2)).toBeNull();
+  expect(Object.fromEntries(collect()!)).toEqual({ 2: COUNTS, 3: null, 4: null, 5: null });
 });

@@ -1,5 +1,5 @@
 import { deleteRecords, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import { isInternalTopic, isProtected, LEVELS, topicNamed } from "../../metadata/index.ts";
+import { isInternalTopic, isProtected, topicNamed } from "../../metadata/index.ts";
 import { type ElementOf, type Handler, handler, mapThrottled, operationTimeoutMs } from "../../requests/index.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
 import type { PartitionServices } from "../services.ts";
@@ -45,8 +45,6 @@ function deleteBefore(
 ): void {
   const { name, partitionIndex, offset, deadlineMs } = wanted;
   const image = services.image();
-  // Followers that run an older version would keep the records and could restore them.
-  if (image.featureLevel < LEVELS.operations) return done(errorCodes.UNSUPPORTED_VERSION, -1);
   const topic = topicNamed(image, name) ?? { name, configs: new Map<string, string>() };
   const isInternal = isInternalTopic(topic);
   if (isInternal && isProtected(topic)) return done(errorCodes.INVALID_TOPIC_EXCEPTION, -1);

@@ -1,6 +1,5 @@
 import { errorCodes, errorInfo } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
-import { FEATURE_LEVEL, LEVELS } from "../../metadata/feature-level.ts";
 import { EMPTY_IMAGE } from "../../metadata/image.ts";
 import type { Services } from "../../requests/dispatch/services.ts";
 import { ManualTurns } from "../../testing/turns.ts";
@@ -10,13 +9,13 @@ import { type Admission, ProducedTransactions } from "./produced-transactions.ts
 const VERSIONS = [3, 10, 11, 12, 13];
 
 /** Submits a producer's batches for partition 3 of `t`. */
-function setup({ featureLevel = FEATURE_LEVEL } = {}) {
+function setup() {
   const turns = new ManualTurns();
   const requests: AddPartitionsRequest[] = [];
   /** The coordinator's next errors. It succeeds once they are used up. */
   const errors: number[] = [];
   const state = { isOpen: false, isHeld: false };
-  const services = { image: () => ({ ...EMPTY_IMAGE, featureLevel }), ports: { timers: turns } } as unknown as Services;
+  const services = { image: () => EMPTY_IMAGE, ports: { timers: turns } } as unknown as Services;
   const transactions = new ProducedTransactions(services, {
     addPartitions: (request, done) => {
       requests.push(request);
@@ -121,10 +120,4 @@ it.each([
     turns.advance(1000);
     expect([apiVersion, admitted]).toEqual([apiVersion, [`a: ${expected[index]}`]]);
   }
-});
-
-it("the batch is rejected immediately until all nodes support transactions", () => {
-  const { admitted, admit } = setup({ featureLevel: LEVELS.transactions - 1 });
-  admit();
-  expect(admitted).toEqual(["a: INVALID_TXN_STATE"]);
 });

@@ -1,5 +1,4 @@
 import { type BatchHeader, errorCodes, errorInfo } from "@chronik/kafka-protocol";
-import { LEVELS } from "../../metadata/index.ts";
 import type { Services } from "../../requests/index.ts";
 import { OrderedWork } from "../replica/append/ordered-work.ts";
 import type { Partition } from "../replica/partition.ts";
@@ -50,10 +49,6 @@ export class ProducedTransactions {
 
   /** Calls `done` once, before returning if no verification is needed. */
   admit(batch: TransactionalBatch, done: (admission: Admission) => void): void {
-    if (this.#services.image().featureLevel < LEVELS.transactions) {
-      const message = "transactions require all nodes of the cluster to run a version that supports them";
-      return done({ kind: "refused", error: errorCodes.INVALID_TXN_STATE, message });
-    }
     const { topicId, partition } = batch.partition.key;
     this.#verifying.add([topicId, partition, batch.header.producerId].join(), (next) => {
       this.#verify(batch, 0, (admission) => {

@@ -46,5 +46,5 @@ export function passToRegistry(
 
 function violation(reason: string): RejectedBatch {
   const rule = `producers can only add new schemas to ${SCHEMAS_TOPIC}, but ${reason}`;
-  return rejected(errorCodes.POLICY_VIOLATION, `${rule}; ${howToUnprotect(SCHEMAS_TOPIC, "first")}`);
+  return rejected(errorCodes.POLICY_VIOLATION, `${rule}; ${howToUnprotect(SCHEMAS_TOPIC)}`);
 }

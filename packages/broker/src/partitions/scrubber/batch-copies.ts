@@ -4,7 +4,6 @@ import { int32, int64, uuid } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { OffsetOutOfRangeError, type PartitionKey, type PartitionLog, WalError } from "@chronik/wal";
 import { type CorruptRange, isCorruptBatch, type LogCorruption, rethrowViolation } from "@chronik/wal/internal";
-import type { Metadata } from "../../metadata/index.ts";
 import {
   concat,
   type PeerHandler,
@@ -42,7 +41,6 @@ type CopyRequest = PartitionKey & { readonly source: NodeId; readonly offset: nu
 export interface BatchCopiesInit {
   readonly self: NodeId;
   readonly ports: Pick<BrokerPorts, "timers" | "random" | "network" | "logger">;
-  readonly metadata: Pick<Metadata, "image">;
   readonly replicas: Pick<ReplicaManager, "partition">;
   readonly addressOf: (node: NodeId) => Address | undefined;
 }
@@ -163,11 +161,10 @@ export class BatchCopies {
 
   /** `done` gets null if the node has not responded. */
   #request(request: CopyRequest, done: (response: Uint8Array | null) => void): void {
-    const { ports, metadata, addressOf } = this.#init;
+    const { ports, addressOf } = this.#init;
     const address = addressOf(request.source);
     if (address === undefined) return done(null);
-    const sender = { ...ports, featureLevel: metadata.image.featureLevel };
-    sendPeerRequest(BATCH_COPIES, sender, address, request, (response) => {
+    sendPeerRequest(BATCH_COPIES, ports, address, request, (response) => {
       done(response instanceof Error ? null : response);
     });
   }

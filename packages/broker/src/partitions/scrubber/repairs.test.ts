@@ -1,6 +1,5 @@
 import type { LogCorruption } from "@chronik/wal/internal";
 import { expect, test } from "vitest";
-import { LEVELS } from "../../metadata/feature-level.ts";
 import type { Partition } from "../replica/partition.ts";
 import { Repairs, type RepairsOptions } from "./repairs.ts";
 
@@ -32,7 +31,6 @@ test.each(["a replica", "the journal"])("a repair keeps trying to write the copy
     self: 1,
     metadata: {
       image: {
-        featureLevel: LEVELS.safeOperations,
         nodes: new Map([[2, { fenced: false }]]),
         topics: new Map([["id", { partitions: [image] }]]),
       },
@@ -63,7 +61,6 @@ test("a lost range does not hide another one of which a copy may exist", () => {
     self: 1,
     metadata: {
       image: {
-        featureLevel: LEVELS.safeOperations,
         nodes: new Map([[2, { fenced: false }]]),
         topics: new Map([["id", { partitions: [image] }]]),
       },

@@ -3,15 +3,8 @@ import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError, type TimerHandle } from "@chronik/wal";
 import { type LogCorruption, rethrowViolation, type WalScrubber } from "@chronik/wal/internal";
 import type { Metadata } from "../../metadata/index.ts";
-import {
-  LEVELS,
-  NO_LEADER,
-  neededInSync,
-  type PartitionImage,
-  partitionId,
-  storedTopic,
-} from "../../metadata/index.ts";
-import { PEER_REQUESTS, sendPeerRequest } from "../../peers/index.ts";
+import { NO_LEADER, neededInSync, type PartitionImage, partitionId, storedTopic } from "../../metadata/index.ts";
+import { sendPeerRequest } from "../../peers/index.ts";
 import type { Address, Logger, PeerNetwork, Timers } from "../../ports.ts";
 import { OrderedWork } from "../replica/append/ordered-work.ts";
 import { isIncoming, isUnproven } from "../replica/isr/isr-membership.ts";
@@ -89,7 +82,6 @@ interface Repair {
  * - The last in-sync replica is never taken out of service.
  * - A log is quarantined only after another in-sync replica has just verified its whole log, and the metadata has made
  *   that replica the leader and removed this one from an ISR that stays at or above `min.insync.replicas`.
- *   Below feature level 15, which has no such command, a leader quarantines its log to hand the partition over.
  * - An incoming replica (see `isIncoming`) does not follow while it is corrupt. Its refill needs a verified source, but
  *   no minimum size of the ISR, which it does not shrink.
  */
@@ -109,8 +101,7 @@ export class Repairs {
   }
 
   /**
-   * Each replica's first lost range, and its first range of which a copy may exist. Below feature level 19, clients
-   * rely on the second to keep the replicas that may have that copy.
+   * Each replica's first lost range, and its first range of which a copy may exist.
    */
   get findings(): readonly CorruptReplica[] {
     const first = new Map<string, Readonly<Repair>>();
@@ -179,10 +170,6 @@ export class Repairs {
   #attempt(repair: Repair, image: PartitionImage): void {
     const { self, metadata, copies } = this.#options;
     const others = [...new Set([...image.isr, ...image.replicas])].filter((node) => node !== self);
-    if (metadata.image.featureLevel < PEER_REQUESTS.batchCopies.level) {
-      repair.isLost = others.length === 0;
-      return this.#handOverOrRefill(repair, image, others);
-    }
     const live = others.filter((node) => metadata.image.nodes.get(node)?.fenced === false);
     this.#fetches.add(null, (next) => {
       copies.fetch(repair.partition.key, repair.corruption, live, ({ batches, position, holders, isLost }) => {
@@ -226,7 +213,7 @@ export class Repairs {
 
   /** @param holders Other replicas that can probably read the corrupt offset. */
   #handOverOrRefill(repair: Repair, image: PartitionImage, holders: readonly NodeId[]): void {
-    const { self, metadata } = this.#options;
+    const { self } = this.#options;
     const { partition, corruption } = repair;
     const journaled = holders.length === 0 ? this.#journaledCopy(repair) : null;
     if (journaled !== null && this.#overwrite(repair, journaled)) return;
@@ -239,8 +226,6 @@ export class Repairs {
     }
     SIMULATION: globalThis.chronikSometimes?.("a leader with corrupt batches hands its partition over");
     repair.blocksReads = false;
-    // Older nodes have no command for a handover.
-    if (metadata.image.featureLevel < LEVELS.balancing) corruption.quarantine();
     // The replica keeps its log, so it rejoins the ISR at once, and a preferred election can make it lead again.
     this.#leaveIsr(repair, image, successor, (_, after) => this.#refillFrom(repair, after, inSync));
   }
@@ -273,7 +258,6 @@ export class Repairs {
     // A move's target follows only after its repair, so it cannot wait for a truncation or for a larger ISR.
     const isNeeded = !isIncoming(image, self);
     if (isLost && isNeeded) return "no other replica has these records";
-    if (metadata.image.featureLevel < VERIFY_LOG.level) return "the upgrade of the cluster is not finalized";
     if (image.leader === NO_LEADER) return "the partition has no leader";
     const others = image.isr.filter((node) => node !== self);
     if (isNeeded && others.length < neededInSync(image, partition.config.minInsyncReplicas)) {
@@ -289,12 +273,12 @@ export class Repairs {
 
   /** Asks the first of the sources to verify its log, and quarantines this one if that is intact. */
   #refillFrom(repair: Repair, image: PartitionImage, sources: readonly NodeId[]): void {
-    const { self, network, metadata, addressOf } = this.#options;
+    const { self, network, addressOf } = this.#options;
     const obstacle = this.#obstacle(repair, image);
     if (obstacle !== null) return this.#postpone(repair, obstacle);
     const [source, ...others] = sources.filter((node) => addressOf(node) !== undefined);
     if (source === undefined) return this.#postpone(repair, NO_INTACT_SOURCE);
-    const sender = { network, featureLevel: metadata.image.featureLevel };
+    const sender = { network };
     sendPeerRequest(VERIFY_LOG, sender, addressOf(source)!, { ...repair.partition.key, source }, (result) => {
       const response = result instanceof Error ? "unusable" : result;
       this.#after(repair, response === "pending" ? POLL_MS : 0, (now) => {

@@ -46,24 +46,22 @@ export class ReplicaConditions implements ReplicaConditionSource {
   }
 
   read(source: NodeId, keys: readonly PartitionKey[], done: Parameters<ReplicaConditionSource["read"]>[2]): void {
-    const { self, ports, metadata, addressOf } = this.#init;
+    const { self, ports, addressOf } = this.#init;
     if (source === self) return done(conditionsIn(this.#report(keys)));
     const address = addressOf(source);
     if (address === undefined) return done(new Map());
-    const sender = { ...ports, featureLevel: metadata.image.featureLevel };
-    sendPeerRequest(REPLICA_CONDITIONS, sender, address, { source, keys }, (response) => {
+    sendPeerRequest(REPLICA_CONDITIONS, ports, address, { source, keys }, (response) => {
       done(response instanceof Error ? new Map() : conditionsIn(response));
     });
   }
 
   verify(source: NodeId, { topicId, partition }: PartitionKey, done: (state: VerifyResponse) => void): void {
-    const { self, ports, metadata, addressOf, poll } = this.#init;
+    const { self, ports, addressOf, poll } = this.#init;
     const request = { topicId, partition, source, isSurvivor: true };
     if (source === self) return done(poll(request));
     const address = addressOf(source);
     if (address === undefined) return done("pending");
-    const sender = { ...ports, featureLevel: metadata.image.featureLevel };
-    sendPeerRequest(VERIFY_LOG, sender, address, request, (response) => {
+    sendPeerRequest(VERIFY_LOG, ports, address, request, (response) => {
       if (response instanceof ProtocolError) done("unusable");
       else done(response instanceof Error ? "pending" : response);
     });

@@ -8,7 +8,7 @@ import { mapMessage, peerMessage, peerRequest } from "../../peers/index.ts";
 export interface VerifyRequest extends PartitionKey {
   /** The node that is asked. Another node may have taken over its address. */
   readonly source: NodeId;
-  /** Whether the request is for `SurvivorVerifier`. Older nodes ignore it. */
+  /** Whether the request is for `SurvivorVerifier`. */
   readonly isSurvivor?: boolean;
 }
 

@@ -1,7 +1,7 @@
 import { apiVersions, errorCodes } from "@chronik/kafka-protocol";
 import { describe, expect, it } from "vitest";
 import { call } from "../../coordinator/testing/handler-call.ts";
-import { LEVELS } from "../../metadata/feature-level.ts";
+import { FEATURE_LEVEL, LEVELS } from "../../metadata/index.ts";
 import type { Handler } from "../dispatch/handler.ts";
 import { apiVersionsHandler } from "./api-versions.ts";
 
@@ -19,7 +19,7 @@ function handlerAt(featureLevel: number) {
 
 describe("ApiVersions", () => {
   it("rejects a client that expects another node or cluster", () => {
-    const handler = handlerAt(LEVELS.first);
+    const handler = handlerAt(FEATURE_LEVEL);
     const send = (identity: { clusterId?: string; nodeId?: number }, version = 5) =>
       call(handler, version, { ...SOFTWARE, ...identity }).response!;
     for (const meant of [{}, { nodeId: 3 }, { clusterId: "here", nodeId: 2 }]) {
@@ -33,26 +33,25 @@ describe("ApiVersions", () => {
     }
   });
 
-  it("finalizes transaction.version in a later epoch once the feature level allows transactions", () => {
-    const before = call(handlerAt(LEVELS.transactions - 1), 4, SOFTWARE).response!;
-    const after = call(handlerAt(LEVELS.transactions), 4, SOFTWARE).response!;
-    const elr = { name: "eligible.leader.replicas.version", minVersionLevel: 1, maxVersionLevel: 1 };
-    const levelOf = ({ finalizedFeaturesEpoch: level }: typeof before) => {
-      return { name: "chronik.feature.level", minVersionLevel: level, maxVersionLevel: level };
-    };
-    expect(before.finalizedFeatures).toEqual([levelOf(before), elr]);
-    expect(after.finalizedFeatures).toEqual([
-      levelOf(after),
-      elr,
-      { name: "transaction.version", minVersionLevel: 2, maxVersionLevel: 2 },
-    ]);
-    expect(after.finalizedFeaturesEpoch).toBeGreaterThan(before.finalizedFeaturesEpoch);
-    expect(before.supportedFeatures).toEqual(after.supportedFeatures);
-    expect(after.supportedFeatures).toContainEqual({ name: "transaction.version", minVersion: 0, maxVersion: 2 });
+  it("reports the features as finalized, in a later epoch at a higher feature level", () => {
+    const [before, after] = [LEVELS.oldest, FEATURE_LEVEL].map(
+      (level) => call(handlerAt(level), 4, SOFTWARE).response!,
+    );
+    const at = (name: string, version: number) => ({ name, minVersionLevel: version, maxVersionLevel: version });
+    const features = [
+      at("eligible.leader.replicas.version", 1),
+      at("group.version", 1),
+      at("share.version", 2),
+      at("transaction.version", 2),
+    ];
+    expect(before!.finalizedFeatures).toEqual([at("chronik.feature.level", LEVELS.oldest), ...features]);
+    expect(after!.finalizedFeatures).toEqual([at("chronik.feature.level", FEATURE_LEVEL), ...features]);
+    expect(after!.finalizedFeaturesEpoch).toBeGreaterThan(before!.finalizedFeaturesEpoch);
+    expect(after!.supportedFeatures).toContainEqual({ name: "transaction.version", minVersion: 0, maxVersion: 2 });
   });
 
   it("omits features with minimum version 0 for version 3 clients, which cannot parse them", () => {
-    const response = call(handlerAt(LEVELS.transactions), 3, SOFTWARE).response!;
+    const response = call(handlerAt(FEATURE_LEVEL), 3, SOFTWARE).response!;
     expect(response.supportedFeatures).toMatchObject([{ name: "chronik.feature.level" }]);
     expect(response.finalizedFeatures.map(({ name }) => name)).toContain("transaction.version");
   });

@@ -65,8 +65,10 @@ function featuresAt(featureLevel: number, apiVersion: number): Partial<ResponseI
   return {
     supportedFeatures: readable.map(({ name, minVersion, maxVersion }) => ({ name, minVersion, maxVersion })),
     finalizedFeaturesEpoch: featureLevel,
-    finalizedFeatures: finalized
-      .filter(({ version }) => version > 0)
-      .map(({ name, version }) => ({ name, minVersionLevel: version, maxVersionLevel: version })),
+    finalizedFeatures: finalized.map(({ name, version }) => ({
+      name,
+      minVersionLevel: version,
+      maxVersionLevel: version,
+    })),
   };
 }

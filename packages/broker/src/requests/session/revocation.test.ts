@@ -15,6 +15,7 @@ import { LEVELS } from "../../metadata/feature-level.ts";
 import type { MetadataImage } from "../../metadata/image.ts";
 import { deletionCount, type ScramMechanism, scramChanges, scramUsers } from "../../metadata/scram-credentials.ts";
 import { decodeSnapshot, encodeSnapshot } from "../../metadata/snapshot-codec.ts";
+import { OLD_LEVELS } from "../../metadata/testing/old-levels.ts";
 import { assemblyOf } from "../../node/broker-node.ts";
 import type { SaslProvider } from "../../ports.ts";
 import { type Pending, SimConnection } from "../../testing/sim-connection.ts";
@@ -221,6 +222,6 @@ it("applies a change of a password as 0.5 does until the upgrade is finalized", 
 
 it("counts deletions only from the feature level on", () => {
   const { image } = metadata();
-  const older = { ...image, featureLevel: LEVELS.safeRecovery - 1 };
+  const older = { ...image, featureLevel: OLD_LEVELS.safeRecovery - 1 };
   expect([older, image].map((before) => deletionCount(applied(before, deleteAlice), "alice"))).toEqual([0, 1]);
 });

@@ -1,7 +1,6 @@
 import { alterUserScramCredentials, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { CommandResult, MetadataImage } from "../../metadata/index.ts";
 import {
-  LEVELS,
   MECHANISM_NAMES,
   mechanismOf,
   SCRAM_ITERATIONS,
@@ -96,10 +95,6 @@ function isUpsertion(alteration: Alteration): alteration is Upsertion {
 /** Applies Kafka's checks, in Kafka's order. */
 function validate(image: MetadataImage, alteration: Alteration, isDuplicate: boolean): CommandResult | null {
   const { name, mechanism } = alteration;
-  if (image.featureLevel < LEVELS.access) {
-    const message = "SCRAM credentials can be changed once every node is up and runs this version";
-    return { error: errorCodes.UNSUPPORTED_VERSION, message };
-  }
   if (name === "") return unacceptable("the user name is empty");
   const mechanismName = mechanismOf(mechanism);
   if (mechanismName === undefined) {

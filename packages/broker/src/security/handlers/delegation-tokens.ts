@@ -1,12 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { AccessChange } from "../../metadata/index.ts";
-import {
-  type DelegationToken,
-  delegationToken,
-  LEVELS,
-  type TokenPasswords,
-  tokenPasswords,
-} from "../../metadata/index.ts";
+import { type DelegationToken, delegationToken, type TokenPasswords, tokenPasswords } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import type { Services } from "../../requests/index.ts";
 
@@ -83,9 +77,7 @@ export class DelegationTokens {
 
   /** Returns NONE, or the error that prevents token changes. */
   whyNotChanged(): number {
-    if (this.passwords === undefined) return errorCodes.DELEGATION_TOKEN_AUTH_DISABLED;
-    const { featureLevel } = this.#services.image();
-    return featureLevel < LEVELS.access ? errorCodes.UNSUPPORTED_VERSION : errorCodes.NONE;
+    return this.passwords === undefined ? errorCodes.DELEGATION_TOKEN_AUTH_DISABLED : errorCodes.NONE;
   }
 
   /** Returns the token for a password, or an error code. The caller must still check ownership. */

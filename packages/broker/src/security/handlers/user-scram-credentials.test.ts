@@ -6,15 +6,10 @@ import {
   type RequestInputOf,
 } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it } from "vitest";
-import { call } from "../../coordinator/testing/handler-call.ts";
 import { credentialsOf } from "../../metadata/credentials.ts";
-import { EMPTY_IMAGE } from "../../metadata/image.ts";
 import { assemblyOf } from "../../node/broker-node.ts";
-import { nodeHashing } from "../../nodejs/node-hashing.ts";
-import type { Services } from "../../requests/dispatch/services.ts";
 import { SimClient } from "../../testing/sim-client.ts";
 import { SimNode } from "../../testing/sim-node.ts";
-import { alterUserScramCredentialsHandler } from "./alter-user-scram-credentials.ts";
 
 const SHA_256 = 1;
 const SHA_512 = 2;
@@ -148,13 +143,4 @@ describe("rejects one user and changes the others", () => {
     expect(alter({ ...request, upsertions: [...upsertions, upsertion("other")] })).toEqual({ [user]: error, other: 0 });
     expect(described()).toEqual([["other", [[SHA_256, 4096]]]]);
   });
-});
-
-it("changes nothing until all nodes support SCRAM credentials", () => {
-  const services = { image: () => EMPTY_IMAGE, ports: { clock: { monotonicMs: () => 0 } } } as Services;
-  const { response } = call(alterUserScramCredentialsHandler(services, nodeHashing), 0, {
-    upsertions: [upsertion("u")],
-  });
-  const errorMessage = expect.stringContaining("every node is up and runs this version");
-  expect(response).toMatchObject({ results: [{ errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage }] });
 });

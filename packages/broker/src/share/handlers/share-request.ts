@@ -1,7 +1,6 @@
 import { errorCodes, type ShareAcknowledgeRequest } from "@chronik/kafka-protocol";
 import { mapConcurrently } from "../../map-concurrently.ts";
 import type { MetadataImage } from "../../metadata/index.ts";
-import { LEVELS } from "../../metadata/index.ts";
 import type { Partition, PartitionServices } from "../../partitions/index.ts";
 import { findLed, findReadable, forConsumer } from "../../partitions/index.ts";
 import type { RequestContext } from "../../ports.ts";
@@ -41,10 +40,6 @@ export function memberOf(
   request: ShareRequest,
   context: RequestContext,
 ): ShareMember | ShareError {
-  if (services.image().featureLevel < LEVELS.shareGroups) {
-    const errorMessage = "Share groups are not available until the upgrade of all nodes is finalized.";
-    return { errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage };
-  }
   const { groupId, memberId } = request;
   if (!groupId) return invalidRequest("The group id is missing.");
   if (groupId.length > SHARE_GROUP_ID_LENGTH_MAX) return invalidRequest(SHARE_GROUP_ID_TOO_LONG);

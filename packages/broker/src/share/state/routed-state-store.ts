@@ -2,7 +2,6 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { PeerBatcher, type PeerRequestPorts, partitionOfKey } from "../../coordinator/index.ts";
 import {
-  canBeCreated,
   canWrite,
   isInternalTopic,
   type MetadataImage,
@@ -164,7 +163,7 @@ export class RoutedStateStore implements ShareStateStore {
     const topic = topicNamed(image(), SHARE_STATE_TOPIC);
     if (topic === undefined || !isInternalTopic(topic)) {
       if (topic !== undefined) this.#warnAboutForeignTopic();
-      else if (canBeCreated(SHARE_STATE_TOPIC, image())) ensureTopic();
+      else ensureTopic();
       return done(errorCodes.COORDINATOR_NOT_AVAILABLE);
     }
     const { leader, leaderEpoch } = topic.partitions[partitionOfKey(id, topic.partitions.length)]!;

@@ -23,8 +23,6 @@ export interface TransactionPorts extends CoordinatorPorts {
   readonly delivery: MarkerDelivery;
   /** Allocates an unused producer id. Calls `done(0, id)`, or `done` with a retriable error code and -1. */
   allocateProducerId(done: (error: number, producerId: number) => void): void;
-  /** Returns the cluster's current `transaction.version`. */
-  transactionVersion(): number;
   /**
    * Returns the leader epoch that began with the last unclean election of a `__transaction_state` partition, if any.
    */

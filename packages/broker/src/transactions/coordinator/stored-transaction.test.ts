@@ -14,7 +14,7 @@ describe("in Kafka's own format", () => {
   const open = ongoing({ previousProducerId: 6, transactionVersion: 2, updatedMs: 1001 });
 
   it("an open transaction", () => {
-    const { key, value } = encodeTransaction({ transactionalId: "x", value: open }, 2);
+    const { key, value } = encodeTransaction({ transactionalId: "x", value: open });
     expect(hex(key)).toBe("0000" + "000178");
     const fields = "0000000000000007" + "0003" + "0000ea60" + "01";
     const partitions = "02" + "0274" + "02" + "00000000" + "00";
@@ -23,16 +23,17 @@ describe("in Kafka's own format", () => {
     expect(hex(value)).toBe(`0001${fields}${partitions}${times}${tagged}`);
   });
 
-  it("in the format of Kafka versions without transaction.version", () => {
-    const { value } = encodeTransaction({ transactionalId: "x", value: transaction() }, 0);
+  it("is read in the format of Kafka versions without transaction.version", () => {
+    const key = transactionLogKey.encode({ transactionalId: "x" });
     const fields = "0000000000000007" + "0003" + "0000ea60" + "00" + "ffffffff";
-    expect(hex(value)).toBe(`0000${fields}00000000000003e8ffffffffffffffff`);
+    const value = Uint8Array.fromHex(`0000${fields}00000000000003e8ffffffffffffffff`);
+    expect(decodeTransaction({ key, value })).toEqual({ transactionalId: "x", value: transaction() });
   });
 
   it("a tombstone", () => {
     const stored = { transactionalId: "x", value: null };
-    expect(encodeTransaction(stored, 2)).toEqual({ key: transactionLogKey.encode(stored), value: null });
-    expect(decodeTransaction(encodeTransaction(stored, 2))).toEqual(stored);
+    expect(encodeTransaction(stored)).toEqual({ key: transactionLogKey.encode(stored), value: null });
+    expect(decodeTransaction(encodeTransaction(stored))).toEqual(stored);
   });
 });
 
@@ -57,13 +58,13 @@ it("round-trips, except for the last epoch, for which Kafka has no field", () =>
   fc.assert(
     fc.property(fc.string(), metadata, (transactionalId, value) => {
       const stored = { transactionalId, value };
-      expect(decodeTransaction(encodeTransaction(stored, 2))).toEqual(stored);
+      expect(decodeTransaction(encodeTransaction(stored))).toEqual(stored);
     }),
   );
 });
 
 it("skips unknown record types and reports corrupt records", () => {
-  const { key, value } = encodeTransaction({ transactionalId: "x", value: transaction() }, 2);
+  const { key, value } = encodeTransaction({ transactionalId: "x", value: transaction() });
   expect(decodeTransaction({ key: new Uint8Array([0, 9, 0]), value })).toBeNull();
   expect(() => decodeTransaction({ key, value: value!.subarray(0, 9) })).toThrow(CoordinatorError);
   const unknownStatus = value!.slice();

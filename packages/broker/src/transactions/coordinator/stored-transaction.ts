@@ -19,21 +19,17 @@ export interface StoredTransaction {
   readonly value: TransactionMetadata | null;
 }
 
+/** The first version with tagged fields. */
+const VALUE_VERSION = 1;
+
 const STATUS_BY_NUMBER: ReadonlyMap<number, TransactionStatus> = new Map(
   Object.entries(STATUSES).map(([name, number]) => [number, name as TransactionStatus]),
 );
 
-/**
- * @param transactionVersion The cluster's `transaction.version`. 0 selects the format without tagged fields, which
- * older Kafka versions can read.
- * @throws ProtocolError if a string is too long for its field.
- */
-export function encodeTransaction(
-  { transactionalId, value }: StoredTransaction,
-  transactionVersion: number,
-): CoordinatorRecord {
+/** @throws ProtocolError if a string is too long for its field. */
+export function encodeTransaction({ transactionalId, value }: StoredTransaction): CoordinatorRecord {
   const key = transactionLogKey.encode({ transactionalId });
-  return { key, value: value === null ? null : encodeValue(value, transactionVersion === 0 ? 0 : 1) };
+  return { key, value: value === null ? null : encodeValue(value) };
 }
 
 /**
@@ -54,13 +50,8 @@ export function decodeTransaction({ key, value }: CoordinatorRecord): StoredTran
   }
 }
 
-function encodeValue(metadata: TransactionMetadata, valueVersion: number): Uint8Array {
+function encodeValue(metadata: TransactionMetadata): Uint8Array {
   const { status, partitions } = metadata;
-  const tagged = {
-    previousProducerId: metadata.previousProducerId,
-    nextProducerId: metadata.nextProducerId,
-    clientTransactionVersion: metadata.transactionVersion,
-  };
   const fields = {
     producerId: metadata.producerId,
     producerEpoch: metadata.producerEpoch,
@@ -70,8 +61,11 @@ function encodeValue(metadata: TransactionMetadata, valueVersion: number): Uint8
       status === "Empty" ? null : [...partitions].map(([topic, ids]) => ({ topic, partitionIds: [...ids] })),
     transactionLastUpdateTimestampMs: metadata.updatedMs,
     transactionStartTimestampMs: metadata.startedMs,
+    previousProducerId: metadata.previousProducerId,
+    nextProducerId: metadata.nextProducerId,
+    clientTransactionVersion: metadata.transactionVersion,
   };
-  return transactionLogValue.encode(valueVersion === 0 ? fields : { ...fields, ...tagged }, valueVersion);
+  return transactionLogValue.encode(fields, VALUE_VERSION);
 }
 
 function decodeValue(bytes: Uint8Array): TransactionMetadata {

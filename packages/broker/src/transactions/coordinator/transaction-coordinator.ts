@@ -81,8 +81,7 @@ export class TransactionCoordinator {
     }
     const shard = this.#runtime.shardOf(transactionalId);
     if (typeof shard === "number") return respond(failed(shard));
-    const transactionVersion = this.#ports.transactionVersion();
-    shard.initProducerId(transactionalId, { timeoutMs, expected, transactionVersion }, respond);
+    shard.initProducerId(transactionalId, { timeoutMs, expected }, respond);
   }
 
   /** Adds all partitions or none. Responds with one error code per partition, in order. */

@@ -14,7 +14,7 @@ export function transactionKind(
   return {
     topic: TRANSACTIONS_TOPIC,
     things: "transactions",
-    encode: (record) => encodeTransaction(record, ports.transactionVersion()),
+    encode: encodeTransaction,
     decode: decodeTransaction,
     makeState: () => new TransactionState(),
     makeShard: (setup) => new TransactionShard(setup, ports, options),

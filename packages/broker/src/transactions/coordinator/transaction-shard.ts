@@ -258,11 +258,10 @@ export class TransactionShard implements CoordinatorShard {
 
   /** Aborts a timed-out transaction and fences its producer with the next epoch. */
   #abort(id: string): void {
-    const version = this.#ports.transactionVersion();
     const { logger } = this.#ports;
     this.#decide(
       id,
-      (situation) => decideFence(version, situation),
+      (situation) => decideFence(situation),
       (error, metadata) => {
         const about = { transactionalId: id };
         if (metadata !== null) {

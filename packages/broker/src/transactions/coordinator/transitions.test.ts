@@ -30,12 +30,11 @@ function changed(decision: Decision): TransactionMetadata {
 }
 
 describe("InitProducerId", () => {
-  const init = (at: Situation, expected: [number, number] | null = null, transactionVersion = 2) =>
+  const init = (at: Situation, expected: [number, number] | null = null) =>
     decideInit(
       {
         timeoutMs: 9000,
         expected: expected && { producerId: expected[0], producerEpoch: expected[1] },
-        transactionVersion,
       },
       at,
     );
@@ -70,11 +69,8 @@ describe("InitProducerId", () => {
     expect(summarize(init(situation(transaction(), { busy: true }), [99, 9]))).toBe("CONCURRENT_TRANSACTIONS");
   });
 
-  it.each([
-    [1, "change: PrepareAbort 7/4"],
-    [2, "change: PrepareAbort 7/4"],
-  ])("aborts an open transaction first, with transaction.version %i", (version, outcome) => {
-    expect(summarize(init(situation(ongoing()), null, version))).toBe(outcome);
+  it("aborts an open transaction first", () => {
+    expect(summarize(init(situation(ongoing())))).toBe("change: PrepareAbort 7/4");
   });
 
   describe("for a producer that recovers from an error (KIP-360)", () => {
@@ -245,12 +241,12 @@ describe("EndTxn from transaction.version 2 on", () => {
 });
 
 describe("a producer whose transaction times out", () => {
-  it.each([0, 1, 2])("is fenced by one epoch, with transaction.version %i (KAFKA-19367)", (version) => {
-    expect(summarize(decideFence(version, situation(ongoing())))).toBe("change: PrepareAbort 7/4");
+  it("is fenced by one epoch (KAFKA-19367)", () => {
+    expect(summarize(decideFence(situation(ongoing())))).toBe("change: PrepareAbort 7/4");
   });
 
   it("learns that its transaction was aborted, and gets the next epoch", () => {
-    const aborted = completed(changed(decideFence(2, situation(ongoing()))), 6000);
+    const aborted = completed(changed(decideFence(situation(ongoing()))), 6000);
     const end = { producerId: 7, producerEpoch: 3, transactionVersion: 2 };
     expect(summarize(decideEnd({ ...end, result: "abort" }, situation(aborted)))).toBe("keep: CompleteAbort 7/4");
     expect(summarize(decideEnd({ ...end, result: "commit" }, situation(aborted)))).toBe("INVALID_TXN_STATE");
@@ -258,11 +254,10 @@ describe("a producer whose transaction times out", () => {
 
   it("can be fenced with the last epoch, after which there is another producer id", () => {
     const open = ongoing({ producerEpoch: LAST_EPOCH });
-    expect(summarize(decideFence(1, situation(open)))).toBe(`change: PrepareAbort 7/${EPOCH_MAX}`);
-    expect(summarize(decideFence(2, situation(open)))).toBe("needs a producer id");
+    expect(summarize(decideFence(situation(open)))).toBe("needs a producer id");
   });
 
   it("is not fenced once its transaction has ended", () => {
-    expect(decideFence(2, situation(transaction()))).toEqual({ kind: "reject", error: errorCodes.INVALID_TXN_STATE });
+    expect(decideFence(situation(transaction()))).toEqual({ kind: "reject", error: errorCodes.INVALID_TXN_STATE });
   });
 });

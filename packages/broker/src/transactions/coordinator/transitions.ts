@@ -49,8 +49,6 @@ export interface InitRequest {
   readonly timeoutMs: number;
   /** The producer's current id and epoch if it is recovering from an error (KIP-360); null for a new producer. */
   readonly expected: ProducerIdentity | null;
-  /** The cluster's `transaction.version`. */
-  readonly transactionVersion: number;
   /**
    * Whether partitions may have seen later epochs than the stored one. A starting producer then gets a new producer id,
    * which also keeps its markers from ending a transaction that the coordinator has lost. Default: false.
@@ -92,7 +90,7 @@ export function decideInit(request: InitRequest, situation: Situation): Decision
   if (expected !== null && !ownsProducerId(current, expected)) return reject(errorCodes.PRODUCER_FENCED);
   if (current.status === "Ongoing") {
     SIMULATION: globalThis.chronikSometimes?.("a producer finds the transaction of its predecessor open");
-    return decideFence(request.transactionVersion, situation);
+    return decideFence(situation);
   }
   const { producerId, producerEpoch, lastProducerEpoch } = current;
   // A retry after a lost response. No other producer has started since, or the last epoch would be unset.
@@ -190,22 +188,11 @@ function decideEndWithEpoch(request: EndRequest, situation: Situation): Decision
 }
 
 /** Aborts an open transaction and fences its producer, after a timeout or because a new producer has started. */
-export function decideFence(transactionVersion: number, situation: Situation): Decision {
-  const { current, busy, nowMs } = situation;
+export function decideFence(situation: Situation): Decision {
+  const { current, busy } = situation;
   if (busy) return reject(errorCodes.CONCURRENT_TRANSACTIONS);
   if (current?.status !== "Ongoing") return reject(errorCodes.INVALID_TXN_STATE);
-  if (transactionVersion >= EPOCH_PER_TRANSACTION) {
-    return prepare({ result: "abort", transactionVersion }, situation, current);
-  }
-  return change({
-    ...current,
-    status: "PrepareAbort",
-    previousProducerId: current.producerId,
-    producerEpoch: Math.min(current.producerEpoch + 1, EPOCH_MAX),
-    lastProducerEpoch: NO_PRODUCER_EPOCH,
-    updatedMs: nowMs,
-    transactionVersion: 0,
-  });
+  return prepare({ result: "abort", transactionVersion: EPOCH_PER_TRANSACTION }, situation, current);
 }
 
 /**

@@ -33,7 +33,7 @@ export class OutcomeLookup {
   find(query: OutcomeQuery, done: (outcome: TransactionOutcome | null) => void): void {
     const image = this.#options.image();
     const topic = topicNamed(image, TRANSACTIONS_TOPIC);
-    if (image.featureLevel < OUTCOMES.level || topic === undefined || !isInternalTopic(topic)) {
+    if (topic === undefined || !isInternalTopic(topic)) {
       return done("unknown");
     }
     const byLeader = new Map<NodeId, LedPartition[]>();

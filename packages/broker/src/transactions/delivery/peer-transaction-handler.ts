@@ -14,7 +14,7 @@ export interface PeerTransactionHandlerOptions {
   /** The local transaction coordinators. */
   readonly transactions: AddPartitions;
   readonly outcomes: TransactionOutcomes;
-  /** Returns the log end offset of each partition, or an empty list if the cluster's feature level is too low. */
+  /** Returns the log end offset of each partition. */
   readonly logEndOffsets: (partitions: readonly TopicPartition[]) => readonly number[];
 }
 

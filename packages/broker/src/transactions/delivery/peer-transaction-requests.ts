@@ -50,7 +50,7 @@ export const OUTCOME_CODES: readonly OutcomeResponse[] = [
 
 export interface TransactionResponse {
   readonly errors: readonly number[];
-  /** For markers: where each partition's log ended when the request arrived. Empty below the level `safeRecovery`. */
+  /** For markers: where each partition's log ended when the request arrived. */
   readonly logEndOffsets: readonly number[];
 }
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { LEVELS } from "../../metadata/feature-level.ts";
 import { TRANSACTIONS_TOPIC } from "../../metadata/internal-topics.ts";
 import { createTopic, TestCluster } from "../../metadata/testing/cluster.ts";
 import { RecordingLogger } from "../../testing/recording-connection.ts";
@@ -8,7 +7,6 @@ import { TransactionsOffered } from "./transactions-offered.ts";
 function setup() {
   const cluster = new TestCluster();
   cluster.register(1);
-  cluster.image = { ...cluster.image, featureLevel: LEVELS.transactions };
   const clock = { nowMs: 0, monotonicMs: () => clock.nowMs };
   const logger = new RecordingLogger();
   const offered = new TransactionsOffered({ image: () => cluster.image, clock, logger });
@@ -24,12 +22,12 @@ describe("transactions are available", () => {
     expect(logger.lines).toEqual([]);
   });
 
-  it("not while a node runs an older version, which is logged once a minute", () => {
+  it("a rejection is logged once a minute", () => {
     const { cluster, clock, logger, offered } = setup();
-    cluster.image = { ...cluster.image, featureLevel: LEVELS.kafkaConfigs };
+    cluster.do(createTopic({ name: TRANSACTIONS_TOPIC }));
     for (const nowMs of [0, 1000, 59_999, 60_000]) {
       clock.nowMs = nowMs;
-      expect(offered.whyNot("x")).toContain("upgrade the others");
+      expect(offered.whyNot("x")).toContain("a client has created a topic");
     }
     expect(logger.lines).toHaveLength(2);
   });

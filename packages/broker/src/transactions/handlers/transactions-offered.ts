@@ -1,10 +1,9 @@
-import { isInternalTopic, LEVELS, type MetadataImage, TRANSACTIONS_TOPIC, topicNamed } from "../../metadata/index.ts";
+import { isInternalTopic, type MetadataImage, TRANSACTIONS_TOPIC, topicNamed } from "../../metadata/index.ts";
 import type { Clock, Logger } from "../../ports.ts";
 
 /** Rate limit for the warning, because some rejected clients retry immediately. */
 const WARNING_INTERVAL_MS = 60_000;
 
-const OLD_NODES = "transactions require a version that not all nodes of this cluster run; upgrade the others";
 const FOREIGN_TOPIC =
   `transactions require the internal topic ${TRANSACTIONS_TOPIC}, but a client has created a topic with that ` +
   "name; copy any data that you need and delete it";
@@ -35,7 +34,6 @@ export class TransactionsOffered {
 }
 
 function whyNot(image: MetadataImage): string | null {
-  if (image.featureLevel < LEVELS.transactions) return OLD_NODES;
   const topic = topicNamed(image, TRANSACTIONS_TOPIC);
   return topic === undefined || isInternalTopic(topic) ? null : FOREIGN_TOPIC;
 }

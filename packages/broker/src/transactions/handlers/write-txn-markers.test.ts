@@ -1,8 +1,6 @@
 import { errorCodes, type RequestInputOf, type writeTxnMarkers } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { call } from "../../coordinator/testing/handler-call.ts";
-import { FEATURE_LEVEL, LEVELS } from "../../metadata/feature-level.ts";
-import { EMPTY_IMAGE } from "../../metadata/image.ts";
 import type { Services } from "../../requests/dispatch/services.ts";
 import { ManualTurns } from "../../testing/turns.ts";
 import type { EndTransaction } from "../delivery/ports.ts";
@@ -10,7 +8,7 @@ import { writeTxnMarkersHandler } from "./write-txn-markers.ts";
 
 const end = { producerId: 7, producerEpoch: 2, coordinatorEpoch: 5 };
 
-function setup({ featureLevel = FEATURE_LEVEL } = {}) {
+function setup() {
   const turns = new ManualTurns();
   const written: unknown[] = [];
   /** Error by partition. A partition without an entry never responds. */
@@ -22,7 +20,7 @@ function setup({ featureLevel = FEATURE_LEVEL } = {}) {
       if (error !== undefined) turns.defer(() => done(error));
     },
   };
-  const services = { image: () => ({ ...EMPTY_IMAGE, featureLevel }), ports: { timers: turns } } as unknown as Services;
+  const services = { ports: { timers: turns } } as unknown as Services;
   const send = (markers: RequestInputOf<typeof writeTxnMarkers>["markers"], version = 2) =>
     call(writeTxnMarkersHandler(services, partitions), version, { markers });
   return { turns, written, errors, send };
@@ -70,10 +68,7 @@ it("reports the partitions whose marker did not commit in time", () => {
   expect(partitions.map(({ errorCode }) => errorCode)).toEqual([0, errorCodes.REQUEST_TIMED_OUT]);
 });
 
-it("writes nothing until all nodes can read markers, and responds to an empty request", () => {
-  const { written, send } = setup({ featureLevel: LEVELS.transactions - 1 });
-  const box = send([{ ...end, transactionResult: true, topics: [{ name: "a", partitionIndexes: [0] }] }]);
-  expect(box.response!.markers[0]!.topics[0]!.partitions[0]!.errorCode).toBe(errorCodes.UNSUPPORTED_VERSION);
-  expect(written).toEqual([]);
+it("responds to an empty request", () => {
+  const { send } = setup();
   expect(send([]).response).toEqual({ markers: [] });
 });

@@ -1,5 +1,4 @@
 import { errorCodes, type RequestOf, writeTxnMarkers } from "@chronik/kafka-protocol";
-import { LEVELS } from "../../metadata/index.ts";
 import type { TransactionEnd } from "../../partitions/index.ts";
 import type { Services } from "../../requests/index.ts";
 import { type ElementOf, type Handler, handler } from "../../requests/index.ts";
@@ -21,17 +20,16 @@ const TIMEOUT_MS = 30_000;
  * Version notes: v2 adds the transaction's `transaction.version`.
  */
 export function writeTxnMarkersHandler(
-  { image, ports: { timers } }: Pick<Services, "image" | "ports">,
+  { ports: { timers } }: Pick<Services, "ports">,
   partitions: EndTransaction,
 ): Handler<typeof writeTxnMarkers> {
   return handler(writeTxnMarkers, ({ markers }, _context, respond) => {
-    const isReady = image().featureLevel >= LEVELS.transactions;
     const all = markers.flatMap((marker) =>
       marker.topics.flatMap(({ name: topic, partitionIndexes }) =>
         partitionIndexes.map((partition) => ({ end: endOf(marker), at: { topic, partition } })),
       ),
     );
-    const late = isReady ? errorCodes.REQUEST_TIMED_OUT : errorCodes.UNSUPPORTED_VERSION;
+    const late = errorCodes.REQUEST_TIMED_OUT;
     const collect = collectErrors({ timers, count: all.length, late, timeoutMs: TIMEOUT_MS }, (errors) => {
       let next = 0;
       respond({
@@ -45,8 +43,7 @@ export function writeTxnMarkersHandler(
       });
     });
     for (const [index, { at, end }] of all.entries()) {
-      if (isReady) partitions.endTransaction(at, end, (error) => collect(index, error));
-      else collect(index, late);
+      partitions.endTransaction(at, end, (error) => collect(index, error));
     }
   });
 }

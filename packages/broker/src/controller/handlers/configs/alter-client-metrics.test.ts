@@ -12,10 +12,8 @@ import { AdoptedMetadata } from "../../../inspect/index.ts";
 import { SUBSCRIPTION_LENGTH_MAX, SUBSCRIPTIONS_MAX } from "../../../metadata/apply/alter-client-metrics.ts";
 import { LEVELS } from "../../../metadata/feature-level.ts";
 import { EMPTY_IMAGE } from "../../../metadata/image.ts";
-import type { Services } from "../../../requests/dispatch/services.ts";
 import { SimClient } from "../../../testing/sim-client.ts";
 import { SimNode } from "../../../testing/sim-node.ts";
-import { alterClientMetrics } from "./alter-client-metrics.ts";
 
 const { INVALID_CONFIG, INVALID_REQUEST, NONE, POLICY_VIOLATION } = errorCodes;
 const resourceType = CONFIG_RESOURCE.clientMetrics;
@@ -88,21 +86,9 @@ it("bounds the size and the number of subscriptions", () => {
   expect([alter("more", "metrics", "*"), alter("s0", "metrics", "a")]).toEqual([POLICY_VIOLATION, NONE]);
 });
 
-it("proposes nothing while a node runs an older version", () => {
-  const services = { image: () => ({ ...EMPTY_IMAGE, featureLevel: LEVELS.recovery - 1 }) } as Services;
-  const errors: number[] = [];
-  for (const operation of ["set", "delete"] as const) {
-    const changes = [{ name: "metrics", operation, value: "*" }];
-    const resource = { resourceType, resourceName: "s", replace: false, changes };
-    const options = { validateOnly: false, propose: () => expect.unreachable() };
-    alterClientMetrics(services, resource, options, ({ error }) => errors.push(error));
-  }
-  expect(errors).toEqual([INVALID_CONFIG, NONE]);
-});
-
 it("restores subscriptions from the snapshot in a backup", () => {
   const clientMetrics = new Map([["all", new Map([["metrics", "*"]])]]);
-  const backup = encodeBackupImage({ ...EMPTY_IMAGE, featureLevel: LEVELS.recovery, clientMetrics });
+  const backup = encodeBackupImage({ ...EMPTY_IMAGE, featureLevel: LEVELS.oldest, clientMetrics });
   const restored = new AdoptedMetadata({ nodeId: 1, directoryId: "directory", incarnation: "incarnation" });
   restored.restore(decodeBackupImage(backup));
   expect(restored.image).toMatchObject({ clientMetrics });

@@ -1,6 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { validateClientMetricsConfig } from "../../../config/index.ts";
-import { type AlterClientMetrics, type CommandResult, LEVELS, SUCCESS } from "../../../metadata/index.ts";
+import type { AlterClientMetrics, CommandResult } from "../../../metadata/index.ts";
 import { dryRun, type ProposeInTime, type Services } from "../../../requests/index.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
 
@@ -18,12 +18,6 @@ export function alterClientMetrics(
     changes: changes.map(({ name, operation, value }) => ({ name, operation, value: value ?? "" })),
   };
   const set = command.changes.filter(({ operation }) => operation !== "delete");
-  if (services.image().featureLevel < LEVELS.recovery) {
-    // There are no subscriptions yet, so a deletion has nothing to do.
-    if (set.length === 0) return done(SUCCESS);
-    const message = "client metrics can be configured once every node runs this version and the upgrade is finalized";
-    return done({ error: errorCodes.INVALID_CONFIG, message });
-  }
   if (set.some(({ operation }) => operation !== "set")) {
     return done({ error: errorCodes.INVALID_CONFIG, message: "a subscription's values can only be set or deleted" });
   }

@@ -1,6 +1,5 @@
 import { alterClientQuotas, errorCodes, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { AccessChange, CommandResult } from "../../../metadata/index.ts";
-import { LEVELS } from "../../../metadata/index.ts";
 import type { Services } from "../../../requests/index.ts";
 import { type ElementOf, type Handler, handler } from "../../../requests/index.ts";
 import { validateAlteration } from "./quota-alterations.ts";
@@ -14,10 +13,6 @@ const NAMED_TWICE: CommandResult = {
   error: errorCodes.INVALID_REQUEST,
   message: "the request names this entity more than once; only the first entry is applied",
 };
-const FEATURE_LEVEL_TOO_LOW: CommandResult = {
-  error: errorCodes.UNSUPPORTED_VERSION,
-  message: "quotas can be set once every node of the cluster is up and runs this version",
-};
 
 /**
  * AlterClientQuotas (key 49).
@@ -30,7 +25,7 @@ const FEATURE_LEVEL_TOO_LOW: CommandResult = {
  */
 export function alterClientQuotasHandler(services: Services): Handler<typeof alterClientQuotas> {
   return handler(alterClientQuotas, ({ entries, validateOnly }, _context, respond) => {
-    const { access, featureLevel } = services.image();
+    const { access } = services.image();
     const changes: AccessChange[] = [];
     const entities = new Set<string>();
     const validated = entries.map((entry): CommandResult => {
@@ -39,7 +34,6 @@ export function alterClientQuotasHandler(services: Services): Handler<typeof alt
       if (entities.has(alteration.entity)) return NAMED_TWICE;
       entities.add(alteration.entity);
       const changed = [...alteration.values].filter(([key, value]) => value !== (access.clientQuotas.get(key) ?? null));
-      if (changed.length > 0 && featureLevel < LEVELS.access) return FEATURE_LEVEL_TOO_LOW;
       for (const [key, value] of changed) changes.push({ kind: "clientQuotas", key, value });
       return SUCCESS;
     });

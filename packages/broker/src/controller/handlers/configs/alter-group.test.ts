@@ -9,14 +9,8 @@ import {
 } from "@chronik/kafka-protocol";
 import { beforeEach, expect, it } from "vitest";
 import { CONFIG_SOURCE } from "../../../config/describe-configs.ts";
-import type { CommandResult } from "../../../metadata/command.ts";
-import { LEVELS } from "../../../metadata/feature-level.ts";
-import { EMPTY_IMAGE } from "../../../metadata/image.ts";
-import { METADATA_RULES } from "../../../metadata/metadata-rules.ts";
-import type { Services } from "../../../requests/dispatch/services.ts";
 import { SimClient } from "../../../testing/sim-client.ts";
 import { SimNode } from "../../../testing/sim-node.ts";
-import { alterGroup } from "./alter-group.ts";
 
 const { INVALID_CONFIG, INVALID_REQUEST, NONE, UNKNOWN_MEMBER_ID } = errorCodes;
 const GROUP = 32;
@@ -131,33 +125,4 @@ it("changes the timeouts of a running group, and of no other", () => {
   expect(heartbeat("g", memberEpoch)).toMatchObject({ errorCode: NONE, heartbeatIntervalMs: 300 });
   sim.advance(4000);
   expect(heartbeat("g", memberEpoch).errorCode).toBe(UNKNOWN_MEMBER_ID);
-});
-
-it("proposes nothing while a node runs an older version", () => {
-  const services = { image: () => ({ ...EMPTY_IMAGE, featureLevel: LEVELS.mixedGroups - 1 }) } as Services;
-  const results: CommandResult[] = [];
-  for (const operation of ["set", "delete"] as const) {
-    const changes = [{ name: SESSION, operation, value: "50000" }];
-    const resource = { resourceType: GROUP, resourceName: "g", replace: false, changes };
-    alterGroup(services, resource, { validateOnly: false, propose: () => expect.unreachable() }, (result) =>
-      results.push(result),
-    );
-  }
-  expect(results.map(({ error }) => error)).toEqual([INVALID_CONFIG, NONE]);
-});
-
-it.for([
-  ["share.release.backoff.mode", "fixed", LEVELS.shareGroups],
-  ["errors.deadletterqueue.copy.headers.enable", "true", LEVELS.scheduling],
-] as const)("rejects %s while a node does not know it", ([name, value, level]) => {
-  const options = { nodeConfigs: new Map() };
-  const image = () => ({ ...EMPTY_IMAGE, featureLevel: level - 1 });
-  const services = { options, image, metadataRules: METADATA_RULES } as unknown as Services;
-  const changes = [{ name, operation: "set" as const, value }];
-  const resource = { resourceType: GROUP, resourceName: "g", replace: false, changes };
-  const results: CommandResult[] = [];
-  alterGroup(services, resource, { validateOnly: false, propose: () => expect.unreachable() }, (result) =>
-    results.push(result),
-  );
-  expect(results).toEqual([{ error: INVALID_CONFIG, message: expect.stringContaining("once every node") }]);
 });

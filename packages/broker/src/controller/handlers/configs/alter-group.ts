@@ -1,7 +1,6 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { GROUP_CONFIGS, isGroupConfigName, validateGroupConfig, validateGroupConfigs } from "../../../config/index.ts";
 import type { AlterGroupConfigs, CommandResult } from "../../../metadata/index.ts";
-import { LEVELS, levelOfGroupConfig, SUCCESS } from "../../../metadata/index.ts";
 import type { ProposeInTime, Services } from "../../../requests/index.ts";
 import { dryRun } from "../../../requests/index.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
@@ -22,13 +21,6 @@ export function alterGroup(
       return { name, operation, value: value ?? "", ...(isList && { listDefault: GROUP_CONFIGS[name].default ?? "" }) };
     }),
   };
-  if (services.image().featureLevel < LEVELS.mixedGroups) {
-    // No group has configurations yet, so a deletion has nothing to do.
-    if (changes.every(({ operation }) => operation === "delete")) return done(SUCCESS);
-    return done(
-      invalid("group configurations can be changed once every node runs this version and the upgrade is finalized"),
-    );
-  }
   const result = validate(services, command);
   if (validateOnly || result.error !== errorCodes.NONE) done(result);
   else propose(command, done);
@@ -45,9 +37,6 @@ function validate(services: Services, command: AlterGroupConfigs): CommandResult
     const value = configs.get(name);
     const problem = value === undefined ? null : validateGroupConfig(name, value, services.options);
     if (problem !== null) return invalid(problem);
-    if (value !== undefined && image.featureLevel < levelOfGroupConfig(name, value)) {
-      return invalid(`${name} can be set once every node runs this version and the upgrade is finalized`);
-    }
   }
   const problem = validateGroupConfigs(configs, changed, services.options);
   return problem === null ? result : invalid(problem);

@@ -1,8 +1,7 @@
 import { alterConfigs, describeConfigs, errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { beforeEach, describe, expect, it } from "vitest";
 import { CONFIG_SOURCE } from "../../../config/describe-configs.ts";
-import type { CommandResult, MetadataCommand } from "../../../metadata/command.ts";
-import { EMPTY_IMAGE } from "../../../metadata/image.ts";
+import type { MetadataCommand } from "../../../metadata/command.ts";
 import { assemblyOf } from "../../../node/broker-node.ts";
 import type { ListenerSettings } from "../../../ports.ts";
 import type { Services } from "../../../requests/dispatch/services.ts";
@@ -213,21 +212,4 @@ it("checks the listeners when AlterConfigs removes their settings by omitting th
   const resources = [{ resourceType: BROKER, resourceName: "1", configs: [] }];
   const { responses } = client.ask(alterConfigs, { resources, validateOnly: false })!;
   expect(responses).toMatchObject([{ errorMessage: "the static keystore has expired" }]);
-});
-
-it("allows only deletions until all nodes support dynamic configurations", () => {
-  const services = { options: { nodeId: 1 }, image: () => EMPTY_IMAGE } as unknown as Services;
-  const responses: CommandResult[] = [];
-  for (const operation of ["set", "delete"] as const) {
-    const changes = [{ name: "num.io.threads", operation, value: "4" }];
-    const resource = { resourceType: BROKER, resourceName: ALL, replace: false, changes };
-    alterNode(services, resource, { validateOnly: false, propose: () => expect.unreachable() }, (response) =>
-      responses.push(response),
-    );
-  }
-  const message = expect.stringContaining("every node is up and runs this version");
-  expect(responses).toEqual([
-    { error: errorCodes.INVALID_CONFIG, message },
-    { error: 0, message: null },
-  ]);
 });

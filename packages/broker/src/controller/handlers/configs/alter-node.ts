@@ -24,7 +24,6 @@ import {
   ALL_NODES,
   clusterDefaults,
   isHeld,
-  LEVELS,
   pendingUpgrade,
   STATEMENT,
   setRaiseRequest,
@@ -58,7 +57,6 @@ export function alterNode(
       return { name, operation, value: value ?? "", ...(type === "list" && { listDefault: standard ?? "" }) };
     }),
   };
-  if (services.image().featureLevel < LEVELS.nodeConfigs) return done(belowFeatureLevel(command));
   const rejection = validate(services, command);
   if (rejection !== null) return done(rejection);
   const complete = () => keepingStatement(services, finalizingIfHoldEnds(services, command));
@@ -123,16 +121,6 @@ function checkListeners(
 /** Kafka's error for a configuration request that names another node. */
 export function otherNode(self: number, asked: string): CommandResult {
   return { error: errorCodes.INVALID_REQUEST, message: `this is node ${self}; send the request to node ${asked}` };
-}
-
-/**
- * Below the required feature level nothing has been set, so the precautionary deletions of Kafka's tools succeed.
- * UNSUPPORTED_VERSION would make the tools report that the whole API is missing.
- */
-function belowFeatureLevel({ changes }: AlterNodeConfigs): CommandResult {
-  if (changes.every(({ operation }) => operation === "delete")) return SUCCESS;
-  const message = "node configurations can be changed dynamically once every node is up and runs this version";
-  return { error: errorCodes.INVALID_CONFIG, message };
 }
 
 /** Validates only the changed entries, so that values stored by another version do not block a change. */

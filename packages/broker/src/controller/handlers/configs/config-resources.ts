@@ -2,10 +2,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { CONFIG_RESOURCE } from "../../../config/index.ts";
 import type { AlterTopicConfigs, CommandResult } from "../../../metadata/index.ts";
 import {
-  checkRetention,
   inheritedRetention,
-  isEnforcedByLog,
-  isProtected,
   isTiered,
   namedTwice,
   REMOTE_STORAGE,
@@ -116,7 +113,7 @@ function alterTopic(
     topicId: topic.topicId,
     replace,
     changes: changes.map(({ name, operation, value }) => ({ name, operation, value: value ?? "" })),
-    ...(isEnforcedByLog(image) && { inherited }),
+    inherited,
   };
   if (isTiered(topic.configs) || changes.some(({ name }) => name === REMOTE_STORAGE)) {
     const { image: outcome, result } = dryRun(services, command);
@@ -126,11 +123,6 @@ function alterTopic(
       isTiered(topic.configs),
     );
     if (result.error === errorCodes.NONE && untierable !== null) return done(untierable);
-  }
-  if (!isEnforcedByLog(image) && isProtected(topic)) {
-    const { configs } = dryRun(services, command).image.topics.get(topic.topicId)!;
-    const denied = checkRetention(image, topic, configs, inherited);
-    if (denied !== null) return done(denied);
   }
   if (validateOnly) return done(dryRun(services, command).result);
   // An unknown id means that the topic was deleted concurrently.

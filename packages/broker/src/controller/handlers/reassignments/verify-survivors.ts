@@ -4,7 +4,7 @@
  * that is still unverified then is no worse off than before the move.
  */
 import type { NodeId } from "@chronik/raft-core";
-import { LEVELS, type MetadataImage, type Reassignment } from "../../../metadata/index.ts";
+import type { MetadataImage, Reassignment } from "../../../metadata/index.ts";
 import { isLive, type ReassignmentServices } from "./check-deletions.ts";
 import { deletionsOf } from "./deletion-rule.ts";
 
@@ -59,8 +59,8 @@ function survivorsOf(image: MetadataImage, { topicId, partition, target }: Reass
   const adding = before.reassignment?.adding ?? [];
   return deletionsOf(before, target).flatMap(({ deleted, kept }) => {
     const live = kept.filter((node) => isLive(image, node));
-    // From that level on, the reassignment itself verifies the removal of original replicas.
-    const isDue = image.featureLevel < LEVELS.verifiedRemovals || deleted.some((node) => adding.includes(node));
+    // The reassignment itself verifies the removal of original replicas.
+    const isDue = deleted.some((node) => adding.includes(node));
     return isDue && live.length === 1 ? [{ topicId, partition, node: live[0]! }] : [];
   });
 }

@@ -1,11 +1,8 @@
 import * as kafka from "@chronik/kafka-protocol";
 import { expect, test } from "vitest";
-import { LEVELS } from "../../../metadata/feature-level.ts";
-import { EMPTY_IMAGE } from "../../../metadata/image.ts";
 import { SimClient } from "../../../testing/sim-client.ts";
 import { SimNode } from "../../../testing/sim-node.ts";
 import { CoordinatorBench, commitInTransaction, offsetToCommit } from "../../testing/coordinator-bench.ts";
-import { shareGroupLookup } from "./share-group-lookup.ts";
 
 const { GROUP_ID_NOT_FOUND, INVALID_REQUEST, NONE, UNKNOWN_TOPIC_OR_PARTITION } = kafka.errorCodes;
 
@@ -121,13 +118,4 @@ test.each(["classic", "c".repeat(4096)])("the share group APIs reject the id of 
   expect(client.ask(kafka.deleteShareGroupOffsets, { groupId })).toMatchObject(rejected);
   expect(client.ask(kafka.shareGroupDescribe, { groupIds: [groupId] })!.groups).toMatchObject([rejected]);
   expect(offsets(groupId)).toEqual([]);
-});
-
-test("no share group is created until all nodes support share groups", () => {
-  const { shareGroups } = new CoordinatorBench().lead(0);
-  const find = shareGroupLookup(shareGroups, {
-    image: () => ({ ...EMPTY_IMAGE, featureLevel: LEVELS.shareGroups - 1 }),
-  });
-  expect(find("group", { create: true })).toMatchObject({ errorCode: kafka.errorCodes.UNSUPPORTED_VERSION });
-  expect(shareGroups.has("group")).toBe(false);
 });

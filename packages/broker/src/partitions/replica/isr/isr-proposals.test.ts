@@ -1,20 +1,19 @@
 import { expect, it } from "vitest";
 import type { CommandResult, IsrRequest, MetadataCommand } from "../../../metadata/command.ts";
-import { LEVELS } from "../../../metadata/feature-level.ts";
 import { TestCluster } from "../../../metadata/testing/cluster.ts";
 import { VirtualTime } from "../../../metadata/testing/virtual-time.ts";
 import { IsrProposals } from "./isr-proposals.ts";
 
 const DONE: CommandResult = { error: 0, message: null };
 
-function setup(featureLevel: number = LEVELS.operations) {
+function setup() {
   const timers = new VirtualTime();
   const cluster = new TestCluster().register(1, 2);
   const proposed: { command: MetadataCommand; done: (result: CommandResult) => void }[] = [];
   const proposals = new IsrProposals({
     self: 1,
     timers,
-    image: () => ({ ...cluster.image, featureLevel }),
+    image: () => cluster.image,
     propose: (command, done) => proposed.push({ command, done }),
   });
   const results: CommandResult[] = [];
@@ -58,17 +57,11 @@ it("fails all requests if the command itself fails", () => {
   expect(results.map(({ error }) => error)).toEqual([7, 7]);
 });
 
-it("uses the older command for a single request, and for all requests while older nodes may exist", () => {
+it("uses the shorter command for a single request", () => {
   const current = setup();
   const single = current.request(0);
   current.timers.endTurn();
   expect(current.proposed.map(({ command }) => command)).toEqual([{ kind: "changeIsr", ...single }]);
-  const old = setup(LEVELS.failedReplicas);
-  const requests = [0, 1].map(old.request);
-  old.timers.endTurn();
-  expect(old.proposed.map(({ command }) => command)).toEqual(
-    requests.map((request) => ({ kind: "changeIsr", ...request })),
-  );
 });
 
 it("splits what would be too large for one entry", () => {

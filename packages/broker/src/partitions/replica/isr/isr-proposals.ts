@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { CommandResult, IsrRequest, MetadataCommand, MetadataImage } from "../../../metadata/index.ts";
-import { LEVELS, partitionId } from "../../../metadata/index.ts";
+import { partitionId } from "../../../metadata/index.ts";
 import type { Timers } from "../../../ports.ts";
 import type { IsrChange } from "../partition-host.ts";
 
@@ -46,9 +46,7 @@ export class IsrProposals {
   #flush(): void {
     const gathered = this.#gathered;
     this.#gathered = [];
-    const canBatch = this.#options.image().featureLevel >= LEVELS.operations;
-    const count = canBatch ? CHANGES_MAX : 1;
-    for (let at = 0; at < gathered.length; at += count) this.#send(gathered.slice(at, at + count));
+    for (let at = 0; at < gathered.length; at += CHANGES_MAX) this.#send(gathered.slice(at, at + CHANGES_MAX));
   }
 
   #send(pending: readonly PendingChange[]): void {

@@ -9,7 +9,6 @@ import {
   electionConfigs,
   type ImageDelta,
   imageDelta,
-  LEVELS,
   type MetadataImage,
   mayHideRemoval,
   NO_LEADER,
@@ -111,7 +110,6 @@ export class ReplicaManager {
       self: options.self,
       scope,
       logger,
-      featureLevel: () => this.#image!.featureLevel,
       propose: (replicas, done) => options.proposeOffers({ nodeEpoch: this.#nodeEpoch, replicas }, done),
     });
     this.#router = new ReplicationRouter(options, this.#partitions);
@@ -187,7 +185,7 @@ export class ReplicaManager {
     for (const topic of delta.topicsCreated) this.#applyTopic(topic);
     // The topic defaults may have changed.
     const isReconfigured = delta.nodeConfigsChanged.some((node) => node === ALL_NODES || node === this.#options.self);
-    // The feature level decides which replicas take part in an unclean election.
+    // A higher feature level can change the effective settings of every topic.
     const affectsAll = isReconfigured || before.featureLevel !== image.featureLevel;
     for (const topic of affectsAll ? storedTopics(image) : delta.configsChanged) this.#applyTopic(topic);
     for (const { topic, after } of delta.partitionsChanged) this.#followImage(topic, after);
@@ -336,8 +334,7 @@ export class ReplicaManager {
     const { wal, ports } = this.#options;
     try {
       // The log of a deleted topic of the same name may still be here.
-      const mayShareName = this.#image!.featureLevel >= LEVELS.recovery;
-      const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name, mayShareName });
+      const log = wal.partition(key) ?? wal.createPartition({ ...key, topic: topic.name, mayShareName: true });
       const admit = (sizeBytes: number): void => this.#space.admit(partition, sizeBytes);
       const replica = new ReplicaState(log, admit, this.#options.runningMs);
       const config = this.#options.partitionConfig(topic);

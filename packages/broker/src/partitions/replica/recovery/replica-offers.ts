@@ -3,13 +3,7 @@ import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError, type PartitionLog } from "@chronik/wal";
 import { type Scope, segmentFileName, type Task, TaskSlot, wait } from "@chronik/wal/internal";
 import type { CommandResult, OfferedReplica, PartitionImage, TopicImage } from "../../../metadata/index.ts";
-import {
-  awaitsOffers,
-  awaitsUnclean,
-  LEVELS,
-  NO_COMPLETE_DIRECTORY,
-  tieredEndOffset,
-} from "../../../metadata/index.ts";
+import { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY, tieredEndOffset } from "../../../metadata/index.ts";
 import type { Logger } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
 import { ComparisonWait } from "./comparison-wait.ts";
@@ -23,7 +17,6 @@ export interface ReplicaOffersInit {
   readonly self: NodeId;
   readonly scope: Scope;
   readonly logger: Logger;
-  readonly featureLevel: () => number;
   /** Calls `done` once the proposal is decided and the local partitions reflect it. */
   readonly propose: (replicas: readonly OfferedReplica[], done: (result: CommandResult) => void) => void;
 }
@@ -67,7 +60,7 @@ export class ReplicaOffers {
 
   /** Whether an unclean election waits for this failed replica to rebuild its log from the intact prefix. */
   awaitsPrefix({ image, replica, fault }: Partition, configs: TopicImage["configs"]): boolean {
-    if (!this.#admitsFailed() || !awaitsUnclean(image, configs)) return false;
+    if (!awaitsUnclean(image, configs)) return false;
     // After an I/O error the journal may hold records that the segments lack. Only a restart recovers those.
     if (replica.log.state === "offline") return false;
     // A rebuild would gain nothing, and the later records could no longer be saved by dropping the corrupt ones.
@@ -75,16 +68,12 @@ export class ReplicaOffers {
     return !image.isr.includes(this.#init.self) || image.awaitsDirectoryId === NO_COMPLETE_DIRECTORY;
   }
 
-  #admitsFailed(): boolean {
-    return this.#init.featureLevel() >= LEVELS.safeRecovery;
-  }
-
   #owesOffer(partition: Partition, configs: TopicImage["configs"]): boolean {
     const { image, fault } = partition;
     const { self } = this.#init;
     if (image.unclean?.offers.some(({ nodeId }) => nodeId === self)) return false;
     if (image.failed?.includes(self)) {
-      if (!this.#admitsFailed() || !awaitsUnclean(image, configs)) return false;
+      if (!awaitsUnclean(image, configs)) return false;
       return fault === null || !this.awaitsPrefix(partition, configs);
     }
     if (fault !== null) return false;

@@ -30,7 +30,7 @@ export function configuredLimits({ nodes, nodeConfigs }: MetadataImage): Record<
     const limits = new Map<NodeId, Limit>();
     for (const node of nodes.keys()) {
       const text = nodeConfigs.get(node)?.get(name) ?? nodeConfigs.get(ALL_NODES)?.get(name);
-      const parsed = text === undefined ? undefined : THROTTLED_RATE_CONFIGS[name].definition.parse(text);
+      const parsed = text === undefined ? undefined : THROTTLED_RATE_CONFIGS[name].parse(text);
       if (parsed?.ok && parsed.value < NO_LIMIT) limits.set(node, { kind: side, node, bytesPerS: parsed.value });
     }
     return limits;

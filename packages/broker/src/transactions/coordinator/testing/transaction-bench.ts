@@ -82,7 +82,6 @@ export class TransactionBench {
           this.turns.defer(() => done(error, error === 0 ? this.#nextProducerId++ : -1));
         },
         uncleanElectionEpoch: () => undefined,
-        transactionVersion: () => this.transactionVersion,
       },
       directory: { partitionCount: () => 1 },
       groups,

@@ -138,7 +138,7 @@ export class TransactionSimulation {
     for (const [index, transactionalId] of IDS.entries()) {
       const value = transaction({ producerId: index, producerEpoch: EPOCH_MAX - 4 - this.#random.below(20) });
       const partition = partitionOfKey(transactionalId, PARTITION_COUNT);
-      this.#log.put(partition, encodeTransaction({ transactionalId, value }, this.#transactionVersion));
+      this.#log.put(partition, encodeTransaction({ transactionalId, value }));
     }
   }
 
@@ -166,7 +166,6 @@ export class TransactionSimulation {
           this.#turns.set(delayMs, () => done(errorCodes.NONE, this.#nextProducerId++));
         },
         uncleanElectionEpoch: () => undefined,
-        transactionVersion: () => this.#transactionVersion,
       },
       directory: { partitionCount: () => PARTITION_COUNT },
       groups: { partitionCount: () => 1, ensureInternalTopic: () => undefined },
