@@ -9,19 +9,10 @@ export type {
   TierReader,
 } from "./backup/ports.ts";
 export { AWAIT_REPLICAS, EXPECTED_SIZE } from "./config/cluster-size-config.ts";
-export { type ConfigDefinition, type ConfigType, type ConfigValue, splitList } from "./config/config-definition.ts";
-export { ConfigError } from "./config/config-error.ts";
-export {
-  CONFIG_SOURCE,
-  type ConfigSource,
-  type ConfigSynonym,
-  type DescribedConfig,
-  type DynamicConfigs,
-  describeNodeConfigs,
-  describeTopicConfigs,
-} from "./config/describe-configs.ts";
-export { effectiveTopicConfig, nodeTopicDefaults } from "./config/effective-topic-config.ts";
-export { type ForeignConfig, foreignNodeConfig } from "./config/foreign-node-configs.ts";
+export { type ConfigDefinition, splitList } from "./config/config-definition.ts";
+export { type DescribedConfig, describeNodeConfigs } from "./config/describe-configs.ts";
+export { nodeTopicDefaults } from "./config/effective-topic-config.ts";
+export { foreignNodeConfig } from "./config/foreign-node-configs.ts";
 export { GROUP_CONFIGS, isGroupConfigName } from "./config/group-configs.ts";
 export { whyValueIgnored } from "./config/ignored-values.ts";
 export { canonicalAddress } from "./config/ip-address.ts";
@@ -42,15 +33,8 @@ export {
 } from "./config/security-names.ts";
 export { toShareGroupOptions } from "./config/share-group-options.ts";
 export { SUPERSEDED } from "./config/superseded-config.ts";
-export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./config/topic-configs.ts";
-export {
-  type MovePlan,
-  type PlanInput,
-  type PlannedMove,
-  type PlannedNode,
-  type PlannedPartition,
-  planMoves,
-} from "./controller/balance/plan-moves.ts";
+export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS } from "./config/topic-configs.ts";
+export { type PlanInput, type PlannedNode, type PlannedPartition, planMoves } from "./controller/balance/plan-moves.ts";
 export { ManagedUsersPlanner } from "./controller/duties/managed-users.ts";
 export { findEarlierReleases, howToMigrate, needsMigration } from "./controller/quorum/earlier-release.ts";
 export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
@@ -99,7 +83,6 @@ export { scheduleSource, scheduleTarget } from "./metadata/schedule-topics.ts";
 export { schemaHistoryOf } from "./metadata/schema-ids.ts";
 export { STATEMENT } from "./metadata/shared-settings.ts";
 export { isTiered } from "./metadata/tiered-storage.ts";
-export { type GivenTopicConfig, validateTopicConfigs } from "./metadata/validate-topic-configs.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
 export type { NodeAssembly } from "./node/assembly.ts";

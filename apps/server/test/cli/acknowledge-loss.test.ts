@@ -78,7 +78,7 @@ test("a loss makes status fail, also in a fork, until it is acknowledged", TIMEO
   await expect(acknowledge(kafka, ["orders", 2])).rejects.toThrow("has no partition 2");
   expect((await acknowledge(kafka, ["orders"], { dryRun: true })).lines).toHaveLength(2);
 
-  const { losses: outdated } = await listLosses(client);
+  const outdated = await listLosses(client);
   await lose();
   const results: string[] = [];
   for await (const { result } of acknowledgeListedLosses(client, outdated)) results.push(result);

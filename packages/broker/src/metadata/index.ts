@@ -106,7 +106,6 @@ export {
   NO_LEADER,
   type NodeRegistration,
   type PartitionImage,
-  type PendingRebalance,
   type RestoreGap,
   type TopicId,
   type TopicImage,
@@ -208,6 +207,5 @@ export { isTiered, REMOTE_STORAGE, tieringConflict } from "./tiered-storage.ts";
 export { type TokenPasswords, tokenPasswords } from "./token-passwords.ts";
 export { REPLICATION_FACTOR_STANDARD, TopicCreator } from "./topic-creator.ts";
 export { mayHaveCopiedDefaults } from "./topic-id.ts";
-export type { TopicRequest } from "./topic-request.ts";
 export { inheritsUncleanDefault } from "./unclean-default.ts";
 export { validateTopicConfigs } from "./validate-topic-configs.ts";

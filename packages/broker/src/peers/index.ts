@@ -3,5 +3,5 @@
 export { logMalformed, type PeerHandler, peerDispatcher, peerHandler } from "./handlers.ts";
 export { decodeMessage, mapMessage, NO_BODY, peerMessage, RAW_BYTES } from "./messages.ts";
 export { sendPeerRequest } from "./send.ts";
-export { PEER_REQUESTS, type PeerRequest, peerRequest, type UnsplitPeerRequest } from "./table.ts";
+export { PEER_REQUESTS, peerRequest, type UnsplitPeerRequest } from "./table.ts";
 export { concat } from "./transfers.ts";
