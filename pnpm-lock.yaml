@@ -219,8 +219,8 @@ importers:
         specifier: 0.18.6
         version: 0.18.6
       '@aws-sdk/client-s3':
-        specifier: 3.1203.0
-        version: 3.1203.0
+        specifier: 3.1204.0
+        version: 3.1204.0
       '@balena/dockerignore':
         specifier: 1.0.2
         version: 1.0.2
@@ -291,14 +291,14 @@ importers:
         specifier: 1.1.7
         version: 1.1.7
       node-forge:
-        specifier: 2.0.0
-        version: 2.0.0
+        specifier: 2.0.1
+        version: 2.0.1
       pnpm:
         specifier: 12.31.0
         version: 12.31.0
       preact:
-        specifier: 11.3.0
-        version: 11.3.0
+        specifier: 11.3.1
+        version: 11.3.1
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
@@ -330,8 +330,8 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   apps/server:
     dependencies:
@@ -439,8 +439,8 @@ importers:
         specifier: 2.2.4
         version: 2.2.4
       node-forge:
-        specifier: 2.0.0
-        version: 2.0.0
+        specifier: 2.0.1
+        version: 2.0.1
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
@@ -451,14 +451,14 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   packages/backup:
     dependencies:
       '@aws-sdk/client-s3':
-        specifier: 3.1203.0
-        version: 3.1203.0
+        specifier: 3.1204.0
+        version: 3.1204.0
       '@chronik/broker':
         specifier: workspace:^
         version: link:../broker
@@ -540,8 +540,8 @@ importers:
         specifier: 2.2.4
         version: 2.2.4
       node-forge:
-        specifier: 2.0.0
-        version: 2.0.0
+        specifier: 2.0.1
+        version: 2.0.1
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
@@ -643,8 +643,8 @@ importers:
         specifier: workspace:^
         version: link:../diagnostics
       preact:
-        specifier: 11.3.0
-        version: 11.3.0
+        specifier: 11.3.1
+        version: 11.3.1
     devDependencies:
       '@chronik/broker':
         specifier: workspace:^
@@ -674,8 +674,8 @@ importers:
         specifier: 1.66.1
         version: 1.66.1
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   packages/crc32c:
     dependencies:
@@ -699,8 +699,8 @@ importers:
         specifier: 1.1.7
         version: 1.1.7
       node-forge:
-        specifier: 2.0.0
-        version: 2.0.0
+        specifier: 2.0.1
+        version: 2.0.1
     devDependencies:
       '@types/node-forge':
         specifier: ^1.3.14
@@ -1138,72 +1138,72 @@ packages:
     resolution: {integrity: sha512-9ytjzGwxjm9Uz7I9avfbt5vlQt6uk9uRRESzJjqrznl6WKvI6dwYTo+vJ3U02Wrq/mR3iql/PzhvHhKdJIAjDQ==}
     engines: {node: '>=20'}
 
-  '@aws-sdk/checksums@3.1003.4':
-    resolution: {integrity: sha512-8KJJ3FKqOOENaWklLe1FL3utviOVGaDll4xjaftbK+4Jdb+QfSIqj6XYfQMof+rNgviGOQHWyTLDpVd9P7uwig==}
+  '@aws-sdk/checksums@3.1003.5':
+    resolution: {integrity: sha512-7wFeGP5RNSD/GUNU8bRSppjz+RZ7MNLherIveMqWFmkIG/5+5VszP5L6MOAD7P78YGLSzkRzik5VaT5DU9gNlA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/client-s3@3.1203.0':
-    resolution: {integrity: sha512-M2mAMO5U1wbZ1Zp+pXkAMy41/eWqwvNpvgXJWu/xozbInScBKukNfc3bo9SfN2/Sabh+IO6+jPfYXoN8W48Evw==}
+  '@aws-sdk/client-s3@3.1204.0':
+    resolution: {integrity: sha512-RGhmTiV+g0eqdzm54GEszRmWbxqChF0tqXYS26jG8qg+WCEov8Al1ULTb5HF6j2X2dkEjg8MBN53IGz5xNxp4A==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/core@3.982.6':
-    resolution: {integrity: sha512-GI6ygkD4EmBV9tYnzYBP7pa2wFqH1DoxMCIsiLEPhxAxpNN+nMx72Do5cxtPEoMC4V2Rze9C7eDMsUc3aI8sPA==}
+  '@aws-sdk/core@3.982.7':
+    resolution: {integrity: sha512-NNyc06K7obJ2HlfgDnmh7shPwE0GY58mAHzEpNF69UvV3skE6ms6cTpYG/7lfCzIUOhqOkuvp/wPbFfm0XxUMg==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-env@3.972.96':
-    resolution: {integrity: sha512-k0nk0Wzy1sNlzWHsTxHo8cppi6jisNKe3YzsrVkVfmKNUihZ3Bqd8//6jWQIB4l77r7J1nxvgdXEXlOQK6qDog==}
+  '@aws-sdk/credential-provider-env@3.972.97':
+    resolution: {integrity: sha512-YITSIADDveO2ioQwUIQEHa1k6T+eYHV5yMp5a5p48B84HaikX173rDuspHC1PRYDa/83t7c3RyfJaR++BlTERA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-http@3.973.6':
-    resolution: {integrity: sha512-o1Wgt8rLxKW8yJ2pzp9H0NUX62xQhNnb5Yr/s/ZHRSukQ8IPVTnxH1tjPMVdOEpjgkr6TvCmBHvm7rT89HpSAA==}
+  '@aws-sdk/credential-provider-http@3.973.7':
+    resolution: {integrity: sha512-5VecuzmIvWgm2ju0hyNC+FqbH9FWc6Ip93HyHkd1UminXF5AdKJqgsv2rSv3leu7AbfD2qUjuAlFosGxAS1u7Q==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-ini@3.974.7':
-    resolution: {integrity: sha512-lN5IyJ1EIsbPLievIS6vmfX9M8/hR1GPTYP7BLcehD1Qu72bUV1qk/0iRoJvX8JhsvgzYhfx9p9PubO7O0F+sg==}
+  '@aws-sdk/credential-provider-ini@3.974.8':
+    resolution: {integrity: sha512-4jV8YA2id2v33IhpFnzs5GHgrof5+5/IP1FhO2pLdM7bwUtePmKOArTny/Aqx4sz+DaYPky14zM+bdVYO/rSlw==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-login@3.973.6':
-    resolution: {integrity: sha512-L4AXQP05IgkCGI4RU1PUNgGDMVOgJaogKiZf3EkTIj/7nTUUKPOh62IYLjY8eGfotUWtCV/hZx/dq/QjBflObA==}
+  '@aws-sdk/credential-provider-login@3.973.7':
+    resolution: {integrity: sha512-yQpLn/5QhDS2LmmbS8QnyvVGIqChoJApJRC4nCxZPKtslqiZfuob1eQGZyNU94zQFJZ4FFQI4Qpkl8I30cKB1w==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-node@3.973.7':
-    resolution: {integrity: sha512-2GBBtbToIiUj+yU1LLqAXHTTzAeEEFBYj4oF1Nh3TTft9yC41jxydsK8Z8FjADTgLJG47Yu6YnuTrzbaoOG1WA==}
+  '@aws-sdk/credential-provider-node@3.973.8':
+    resolution: {integrity: sha512-rrRgmi8R7LSGVUq/XIp5viwdaUvcpYqEccL7moxbQGtIk5uIA3w6Yh8VwwRq7DE79KWMUrYrypk4fPSmw7HeKA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-process@3.972.96':
-    resolution: {integrity: sha512-vggF57SpSW/zUXuEr1OniRZ3JpaWoTsV1KdibuQpqKJTiTR2WtiA7oHoZv/O0eeUvItNPfkWo/IZIdOXaTBUZQ==}
+  '@aws-sdk/credential-provider-process@3.972.97':
+    resolution: {integrity: sha512-TZNujn6C1SlwxrZqcAxBXhR8hi8Ra0rgidQGn34ymhpvxCBP8lN564K/1ot3+rUxl4NWFkF3ICflgAA3TBIoDQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-sso@3.974.6':
-    resolution: {integrity: sha512-GajroLmQuJJn94bC4a/FB3NUFiF6xwf7MtOKSKXJS2BrFNq6bPgjl2bpN+oJ9Mkv1TLkiMKiiEWerHzOs8bA7g==}
+  '@aws-sdk/credential-provider-sso@3.974.7':
+    resolution: {integrity: sha512-1OFeAXOuGqbNo7cPgIewkc/lshS1s6ToDptkh32hGOz18IMqHN/WZkgNhpsl62zGDyqT2tGBYWzJjeOwttv/3g==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-web-identity@3.973.6':
-    resolution: {integrity: sha512-Qr7enk6QNBns++4BlkcOrvpoVAAMTwHU1Uly3+Oqwv6JAM9cZUOx9nISHjree0GW+1iTugKseQ21x1D2/MHiUw==}
+  '@aws-sdk/credential-provider-web-identity@3.973.7':
+    resolution: {integrity: sha512-PXj4CVvhoCBq/V2CKyB424XQG9Zr4xJ+/SKQpPZbxUHTNoha6BxfZQAuYwH4Vhxp49ZsvQjOvVUpRq7H47s/3A==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/middleware-sdk-s3@3.972.104':
-    resolution: {integrity: sha512-J1sA7undUbRc7F2wG9/IT5vVS1CDVSqE2gwP0Q0pYKw7F9JmWZWULih27NP6eq8UwA1u3cP8SdTS0sh2zY5Xvg==}
+  '@aws-sdk/middleware-sdk-s3@3.972.105':
+    resolution: {integrity: sha512-1y6tqHjLXZ9Hej8hb6Diqgf3WLQ6TupEe7orqZdNrIZWOuedxD7Halb4Cmz8u7mAGq4bJDzt8A58/m25UJFMNA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/nested-clients@3.998.14':
-    resolution: {integrity: sha512-sTZh38925q8Xzv0wvq6/JGyWMb3yrPFOirQgNcSePVPEnBz8FSrZ1zHoYR7Jp8k96qGidLmwleW7m503YKZhgA==}
+  '@aws-sdk/nested-clients@3.998.15':
+    resolution: {integrity: sha512-/KSHX2RQ//Ic2EbeF2xA4+BtAb25yqKhuVOXMM719bWMYwjTw2raRXdXfJeRuIP510BWYug/p53RKazZvRYm8g==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/signature-v4-multi-region@3.996.57':
-    resolution: {integrity: sha512-JJyu8YQP6IJjsVpSrcIA42/xqeGMPVxeG+nYH/xtj8lnB4ept8BQN41C95thYQ6kwNT/4SJ1GQWTAZq2Dl4G6A==}
+  '@aws-sdk/signature-v4-multi-region@3.996.58':
+    resolution: {integrity: sha512-ZoiBnq9uX1oWbRznBEVeVjPUO1KODTN7c0Gy7HN6LFxXnMIrOgB9rP63PIK+TeOrVs/denufQ6MeYFGz0VHrcg==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/token-providers@3.1203.0':
-    resolution: {integrity: sha512-svE8/yWahKmt331OrQxXTmXZ8oqpkMyVZtadnIzgpn6ij+/TWWnM309HO7jsY9mo7061DQ9AhxeuwtXeTgrpzg==}
+  '@aws-sdk/token-providers@3.1204.0':
+    resolution: {integrity: sha512-Jjgs2/JeQvu0NFiLVMunLGKyV7SSI8rgJ3Wz+4DAEJ9HENSdAkfhQ8/rKcI2zsG/fpi5fQF1xynJrPqKUrcQRQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/types@3.975.4':
-    resolution: {integrity: sha512-W4Zw3naj539QBD9iF8rg641VWvtOvAuJENnQniLHpkEg6mqhGAuXca2CmNxpJeKT+tXzroVTkdApUSbfugNgIg==}
+  '@aws-sdk/types@3.975.5':
+    resolution: {integrity: sha512-JdQMHItDRYGD3ZXnc2JnXpva/BMmhfIcE77fAudE9tMd3uLzu7XsdTrIVmt7IqPfZbOH72AUP2OpjJgL6LL+1Q==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/xml-builder@3.972.48':
-    resolution: {integrity: sha512-j/oHitL4WDWy+xCM9t8/UDdG08Sw/yL1HfUWn/wHoI4Uu9TqSu6lAdFuPB89hfm3JL1zx1pdhvdcuOppiuilow==}
+  '@aws-sdk/xml-builder@3.972.49':
+    resolution: {integrity: sha512-St73tR4tKlRK3VgYWdVrgjb4caraqH84ae8P9kagkSpTZ+L2jun1JNfDmH0cisZRGrQlfDIVn19UwxXLG57ing==}
     engines: {node: '>=20.0.0'}
 
   '@aws/lambda-invoke-store@0.3.0':
@@ -3586,8 +3586,8 @@ packages:
     resolution: {integrity: sha512-LxPadUn0lH4JErcyCtcAgK7+II68vd8WZupeQGHbkmXblFEBlS83vLS/iEM0ri3ab4/h9pJloH/cEGkOogaYXg==}
     engines: {node: '>= 6.13.0'}
 
-  node-forge@2.0.0:
-    resolution: {integrity: sha512-d2H/XTwnwsgVtbGOVxc8jH8A1Kbo+EPTj6sJHkD2Qxrd1ew9cq0YUvJPkb1T7Rc7NaOJms2voCVyOY7xzkoMjg==}
+  node-forge@2.0.1:
+    resolution: {integrity: sha512-V0M3U78JixijkiTnKWjJt8gY9D+zS/S6DQl8klhvxEYWOsK1R6yLo+YUuj7OwLcik+NtJhAnD7DMuhzteQWOnA==}
     engines: {node: '>=22'}
 
   node-int64@0.4.0:
@@ -3746,8 +3746,8 @@ packages:
     resolution: {integrity: sha512-OR7jbRWqjJO0XIKDPkNF7la2bG0ANYGYsrdOsU/CuaPmU+ACp8KsUrlrRlXA6BghcImnLswCI3NZABcdguKs6w==}
     engines: {node: '>=18'}
 
-  preact@11.3.0:
-    resolution: {integrity: sha512-wVrk8JgYg6prRFvdGssPI+ZDFNKc5sAlihtovQ/9ZiLYgqctQMGCzlXuPUeYuAO7WwjTPLhvsrD+xMrHZqdKfg==}
+  preact@11.3.1:
+    resolution: {integrity: sha512-LYBONQanuHO4xFk76Si0SwcLI4myGBcRo9pO/DVT3j9OBUQw/JfYgR5rLoAIQYF+oREtJtKHFMiGCPQid9mZFg==}
     peerDependencies:
       preact-render-to-string: '>=6.7.0'
     peerDependenciesMeta:
@@ -4223,8 +4223,8 @@ packages:
     resolution: {integrity: sha512-GZtjxm/J/4TSxuL3FNYjCmLktBTnIw/rVmKSIyKeYAZpmJB2ig9VauCC5xsa82GNKVKDAqpOn3KVzNt0zmrU0g==}
     engines: {node: '>=12'}
 
-  zod@4.7.3:
-    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
+  zod@4.7.4:
+    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
   zstddec@0.3.4:
     resolution: {integrity: sha512-3Y/NMP6MNdp9b0fWhjCUGiybog7RC3EbUSIJLWnfjylOvnbuGykeu4zYUuH4IRLy5xI7NytXTHN3CWQKIN3cSg==}
@@ -4305,32 +4305,32 @@ snapshots:
       typescript: 5.6.1-rc
       validate-npm-package-name: 5.0.1
 
-  '@aws-sdk/checksums@3.1003.4':
+  '@aws-sdk/checksums@3.1003.5':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/client-s3@3.1203.0':
+  '@aws-sdk/client-s3@3.1204.0':
     dependencies:
-      '@aws-sdk/checksums': 3.1003.4
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/credential-provider-node': 3.973.7
-      '@aws-sdk/middleware-sdk-s3': 3.972.104
-      '@aws-sdk/signature-v4-multi-region': 3.996.57
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/checksums': 3.1003.5
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/credential-provider-node': 3.973.8
+      '@aws-sdk/middleware-sdk-s3': 3.972.105
+      '@aws-sdk/signature-v4-multi-region': 3.996.58
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/fetch-http-handler': 5.9.0
       '@smithy/node-http-handler': 4.15.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/core@3.982.6':
+  '@aws-sdk/core@3.982.7':
     dependencies:
-      '@aws-sdk/types': 3.975.4
-      '@aws-sdk/xml-builder': 3.972.48
+      '@aws-sdk/types': 3.975.5
+      '@aws-sdk/xml-builder': 3.972.49
       '@aws/lambda-invoke-store': 0.3.0
       '@smithy/core': 3.45.0
       '@smithy/signature-v4': 5.9.0
@@ -4338,134 +4338,134 @@ snapshots:
       bowser: 2.15.1
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-env@3.972.96':
+  '@aws-sdk/credential-provider-env@3.972.97':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/credential-provider-http@3.973.6':
+  '@aws-sdk/credential-provider-http@3.973.7':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
-      '@smithy/core': 3.45.0
-      '@smithy/fetch-http-handler': 5.9.0
-      '@smithy/node-http-handler': 4.15.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/credential-provider-ini@3.974.7':
-    dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/credential-provider-env': 3.972.96
-      '@aws-sdk/credential-provider-http': 3.973.6
-      '@aws-sdk/credential-provider-login': 3.973.6
-      '@aws-sdk/credential-provider-process': 3.972.96
-      '@aws-sdk/credential-provider-sso': 3.974.6
-      '@aws-sdk/credential-provider-web-identity': 3.973.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
-      '@smithy/core': 3.45.0
-      '@smithy/credential-provider-imds': 4.7.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/credential-provider-login@3.973.6':
-    dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
-      '@smithy/core': 3.45.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/credential-provider-node@3.973.7':
-    dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/credential-provider-env': 3.972.96
-      '@aws-sdk/credential-provider-http': 3.973.6
-      '@aws-sdk/credential-provider-ini': 3.974.7
-      '@aws-sdk/credential-provider-process': 3.972.96
-      '@aws-sdk/credential-provider-sso': 3.974.6
-      '@aws-sdk/credential-provider-web-identity': 3.973.6
-      '@aws-sdk/types': 3.975.4
-      '@smithy/core': 3.45.0
-      '@smithy/credential-provider-imds': 4.7.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/credential-provider-process@3.972.96':
-    dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
-      '@smithy/core': 3.45.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/credential-provider-sso@3.974.6':
-    dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/token-providers': 3.1203.0
-      '@aws-sdk/types': 3.975.4
-      '@smithy/core': 3.45.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/credential-provider-web-identity@3.973.6':
-    dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
-      '@smithy/core': 3.45.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/middleware-sdk-s3@3.972.104':
-    dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/signature-v4-multi-region': 3.996.57
-      '@aws-sdk/types': 3.975.4
-      '@smithy/core': 3.45.0
-      '@smithy/types': 4.23.0
-      tslib: 2.9.1
-
-  '@aws-sdk/nested-clients@3.998.14':
-    dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/signature-v4-multi-region': 3.996.57
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/fetch-http-handler': 5.9.0
       '@smithy/node-http-handler': 4.15.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/signature-v4-multi-region@3.996.57':
+  '@aws-sdk/credential-provider-ini@3.974.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/credential-provider-env': 3.972.97
+      '@aws-sdk/credential-provider-http': 3.973.7
+      '@aws-sdk/credential-provider-login': 3.973.7
+      '@aws-sdk/credential-provider-process': 3.972.97
+      '@aws-sdk/credential-provider-sso': 3.974.7
+      '@aws-sdk/credential-provider-web-identity': 3.973.7
+      '@aws-sdk/nested-clients': 3.998.15
+      '@aws-sdk/types': 3.975.5
+      '@smithy/core': 3.45.0
+      '@smithy/credential-provider-imds': 4.7.0
+      '@smithy/types': 4.23.0
+      tslib: 2.9.1
+
+  '@aws-sdk/credential-provider-login@3.973.7':
+    dependencies:
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/nested-clients': 3.998.15
+      '@aws-sdk/types': 3.975.5
+      '@smithy/core': 3.45.0
+      '@smithy/types': 4.23.0
+      tslib: 2.9.1
+
+  '@aws-sdk/credential-provider-node@3.973.8':
+    dependencies:
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/credential-provider-env': 3.972.97
+      '@aws-sdk/credential-provider-http': 3.973.7
+      '@aws-sdk/credential-provider-ini': 3.974.8
+      '@aws-sdk/credential-provider-process': 3.972.97
+      '@aws-sdk/credential-provider-sso': 3.974.7
+      '@aws-sdk/credential-provider-web-identity': 3.973.7
+      '@aws-sdk/types': 3.975.5
+      '@smithy/core': 3.45.0
+      '@smithy/credential-provider-imds': 4.7.0
+      '@smithy/types': 4.23.0
+      tslib: 2.9.1
+
+  '@aws-sdk/credential-provider-process@3.972.97':
+    dependencies:
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/types': 3.975.5
+      '@smithy/core': 3.45.0
+      '@smithy/types': 4.23.0
+      tslib: 2.9.1
+
+  '@aws-sdk/credential-provider-sso@3.974.7':
+    dependencies:
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/nested-clients': 3.998.15
+      '@aws-sdk/token-providers': 3.1204.0
+      '@aws-sdk/types': 3.975.5
+      '@smithy/core': 3.45.0
+      '@smithy/types': 4.23.0
+      tslib: 2.9.1
+
+  '@aws-sdk/credential-provider-web-identity@3.973.7':
+    dependencies:
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/nested-clients': 3.998.15
+      '@aws-sdk/types': 3.975.5
+      '@smithy/core': 3.45.0
+      '@smithy/types': 4.23.0
+      tslib: 2.9.1
+
+  '@aws-sdk/middleware-sdk-s3@3.972.105':
+    dependencies:
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/signature-v4-multi-region': 3.996.58
+      '@aws-sdk/types': 3.975.5
+      '@smithy/core': 3.45.0
+      '@smithy/types': 4.23.0
+      tslib: 2.9.1
+
+  '@aws-sdk/nested-clients@3.998.15':
+    dependencies:
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/signature-v4-multi-region': 3.996.58
+      '@aws-sdk/types': 3.975.5
+      '@smithy/core': 3.45.0
+      '@smithy/fetch-http-handler': 5.9.0
+      '@smithy/node-http-handler': 4.15.0
+      '@smithy/types': 4.23.0
+      tslib: 2.9.1
+
+  '@aws-sdk/signature-v4-multi-region@3.996.58':
+    dependencies:
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/types': 3.975.5
       '@smithy/signature-v4': 5.9.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/token-providers@3.1203.0':
+  '@aws-sdk/token-providers@3.1204.0':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.7
+      '@aws-sdk/nested-clients': 3.998.15
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/types@3.975.4':
+  '@aws-sdk/types@3.975.5':
     dependencies:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
 
-  '@aws-sdk/xml-builder@3.972.48':
+  '@aws-sdk/xml-builder@3.972.49':
     dependencies:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
@@ -6491,7 +6491,7 @@ snapshots:
 
   node-forge@1.8.0: {}
 
-  node-forge@2.0.0: {}
+  node-forge@2.0.1: {}
 
   node-int64@0.4.0: {}
 
@@ -6642,7 +6642,7 @@ snapshots:
 
   postgres@4.4.0: {}
 
-  preact@11.3.0: {}
+  preact@11.3.1: {}
 
   process-warning@5.1.1: {}
 
@@ -7115,6 +7115,6 @@ snapshots:
       y18n: 5.0.8
       yargs-parser: 21.1.1
 
-  zod@4.7.3: {}
+  zod@4.7.4: {}
 
   zstddec@0.3.4: {}
