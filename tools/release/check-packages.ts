@@ -1,8 +1,8 @@
 // Packs every publishable package as pnpm would publish it. Checks the tarball with publint and "are the types wrong?",
 // and the bundle with size-limit if the package declares a limit.
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { root, toolEnvironment } from "../../scripts/bootstrap.ts";
 import { command } from "./command.ts";
@@ -12,22 +12,24 @@ requireSameAsServer();
 let passed = 0;
 let failed = 0;
 for (const directory of publicPackages()) {
-  const scratch = mkdtempSync(join(tmpdir(), "chronik-pack-"));
+  using scratch = mkdtempDisposableSync(join(tmpdir(), "chronik-pack-"));
   try {
-    tool(directory, "pnpm", ["pack", "--pack-destination", scratch]);
-    const tarball = join(scratch, readdirSync(scratch).find((name) => name.endsWith(".tgz")) ?? "missing.tgz");
+    tool(directory, "pnpm", ["pack", "--pack-destination", scratch.path]);
+    const tarball = join(
+      scratch.path,
+      readdirSync(scratch.path).find((name) => name.endsWith(".tgz")) ?? "missing.tgz",
+    );
     tool(directory, "publint", [tarball, "--strict"]);
     const manifest = readManifest(directory);
     if (manifest.exports)
       tool(directory, "attw", [tarball, "--profile", manifest.exports["."]?.require ? "node16" : "esm-only"]);
     if (manifest["size-limit"]) tool(directory, "size-limit", []);
     requireNoMarks(join(directory, "dist"));
+    loadEntryPoints(directory);
     passed++;
   } catch (error) {
     failed++;
     console.error(`${directory}: ${(error as Error).message}`);
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
   }
 }
 console.log(`packages: ${passed} passed, ${failed} failed`);
@@ -73,6 +75,14 @@ function neededFromNpm({ devDependencies = {} }: Manifest): Record<string, strin
 function fail(message: string): never {
   console.error(`package.json: ${message}`);
   process.exit(1);
+}
+
+/** Loads every entry point with `require`, which fails for an ES module that has a top-level `await`. */
+function loadEntryPoints(directory: string): void {
+  const { name, publishConfig } = readManifest(directory);
+  const specifiers = Object.keys(publishConfig?.exports ?? {}).map((subpath) => posix.join(name, subpath));
+  const script = "for (const specifier of process.argv.slice(1)) require(specifier);";
+  command(process.execPath, ["-e", script, ...specifiers], { cwd: directory });
 }
 
 /** Coverage marks must be stripped from builds, so that they cost nothing in production. */
