@@ -57,8 +57,7 @@ const blanks = new Map<number, Uint8Array[]>();
 
 /** Returns contents that have a size, but take no memory. */
 function blank(size: number): Uint8Array[] {
-  if (!blanks.has(size)) blanks.set(size, [ZEROS.subarray(0, size)]);
-  return blanks.get(size)!;
+  return blanks.getOrInsertComputed(size, () => [ZEROS.subarray(0, size)]);
 }
 
 function runOf(offset: number, limitOffset: number, bytesMax: number, maxTimestamp: number): Run {

@@ -107,7 +107,7 @@ export class DeletedOffsets {
     const changes = new Map<string, Map<OffsetRecord, StoredRecord[]>>();
     /** The records are written in one batch. */
     const write = (first: OffsetRecord, ...rest: StoredRecord[]) =>
-      changes.set(first.groupId, (changes.get(first.groupId) ?? new Map()).set(first, rest));
+      changes.getOrInsertComputed(first.groupId, () => new Map()).set(first, rest);
     const keptIds = new Set([...byName.values()].flat().map(({ topicId }) => topicId));
     const inFlight = this.#unapplied().filter(({ record }) => record.topic.startsWith(DELETED_TOPIC_PREFIX));
     const moved = new Map([
@@ -177,8 +177,7 @@ export class DeletedOffsets {
     const slots = new Map<string, Slot>();
     const slotOf = (groupId: string, topic: string, partition: number): Slot => {
       const key = offsetKey({ groupId, topic, partition });
-      if (!slots.has(key)) slots.set(key, { groupId, topic, partition, committed: null, pending: [] });
-      return slots.get(key)!;
+      return slots.getOrInsertComputed(key, () => ({ groupId, topic, partition, committed: null, pending: [] }));
     };
     for (const [groupId, { offsets, pending }] of this.#setup.image.groups) {
       for (const topic of new Set([...offsets.keys(), ...pending.keys()])) {

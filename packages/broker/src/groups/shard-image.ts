@@ -201,12 +201,12 @@ export class ShardImage implements ShardState<StoredRecord> {
   }
 
   #group(groupId: string): StoredGroup {
-    let group = this.#groups.get(groupId);
-    if (group === undefined) {
-      group = { metadata: null, consumer: null, offsets: new Map(), pending: new Map() };
-      this.#groups.set(groupId, group);
-    }
-    return group;
+    return this.#groups.getOrInsertComputed(groupId, () => ({
+      metadata: null,
+      consumer: null,
+      offsets: new Map(),
+      pending: new Map(),
+    }));
   }
 
   #forgetIfEmpty(groupId: string): void {

@@ -47,9 +47,7 @@ function describeReplicas(services: PartitionServices, wanted: Request["topics"]
   for (const partition of services.replicas.all()) {
     const { topic, key } = partition;
     if (partitionsOf !== null && !partitionsOf.get(topic)?.has(key.partition)) continue;
-    const partitions = found.get(topic);
-    if (partitions === undefined) found.set(topic, [describeReplica(partition)]);
-    else partitions.push(describeReplica(partition));
+    found.getOrInsert(topic, []).push(describeReplica(partition));
   }
   return Array.from(found, ([name, partitions]) => ({ name, partitions }));
 }

@@ -61,7 +61,7 @@ export function* checkHosts(nodes: readonly HostedNode[]): Iterable<Risk> {
   for (const node of nodes) {
     const host = node.controller?.host.toLowerCase();
     const key = host === undefined || /^(localhost|::1|127(\.\d+){1,3})$/.test(host) ? machineOf(node) : host;
-    hosts.set(key, [...(hosts.get(key) ?? []), node]);
+    hosts.getOrInsert(key, []).push(node);
   }
   const undeclared = [...hosts.values()].find((each) => countMachines(each) > 1);
   if (hosts.size < REPLICATION_FACTOR_STANDARD) {

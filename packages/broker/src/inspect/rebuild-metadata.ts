@@ -48,8 +48,7 @@ export function rebuildMetadata(
   const isComplete = !hasGap && recorded > 0 && lastIndex >= recorded;
   const epochs = new Map<string, { readonly name: string; readonly byPartition: number[] }>();
   for (const { topicId, topic: name, partition, lastEpoch } of logs) {
-    if (!epochs.has(topicId)) epochs.set(topicId, { name, byPartition: [] });
-    epochs.get(topicId)!.byPartition[partition] = lastEpoch;
+    epochs.getOrInsertComputed(topicId, () => ({ name, byPartition: [] })).byPartition[partition] = lastEpoch;
   }
   const topics: TopicImage[] = [];
   const unlimited: RebuiltMetadata["unlimited"][number][] = [];

@@ -1,5 +1,4 @@
 import type { Credentials } from "../ports.ts";
-import { toBase64 } from "./base64.ts";
 import { delegationToken, isExpired } from "./delegation-tokens.ts";
 import type { MetadataImage } from "./image.ts";
 import { scramCredential } from "./scram-credentials.ts";
@@ -16,7 +15,7 @@ export function credentialsOf(image: MetadataImage, nowMs: number, passwords?: T
     delegationToken(tokenId) {
       const token = passwords && delegationToken(image, tokenId);
       if (!token || isExpired(token, nowMs)) return undefined;
-      return { owner: token.owner, hmac: toBase64(passwords.of(tokenId)), expiresAtMs: token.expiresAtMs };
+      return { owner: token.owner, hmac: passwords.of(tokenId).toBase64(), expiresAtMs: token.expiresAtMs };
     },
   };
 }

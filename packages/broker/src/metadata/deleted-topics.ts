@@ -53,14 +53,10 @@ export function withStoredTopics(image: MetadataImage, changed: Iterable<TopicIm
 /** Returns the deleted topics by name, in the order of their deletion. */
 export function deletedTopicsByName({ deletedTopics }: Pick<MetadataImage, "deletedTopics">): ByName {
   if (deletedTopics === undefined) return NO_NAMES;
-  const known = namesOf.get(deletedTopics);
-  if (known !== undefined) return known;
-  const byName = new Map<string, TopicImage[]>();
-  for (const topic of [...deletedTopics.values()].sort((one, other) => one.deleted!.timeMs - other.deleted!.timeMs)) {
-    if (!byName.get(topic.name)?.push(topic)) byName.set(topic.name, [topic]);
-  }
-  namesOf.set(deletedTopics, byName);
-  return byName;
+  return namesOf.getOrInsertComputed(deletedTopics, () => {
+    const oldestFirst = [...deletedTopics.values()].sort((one, other) => one.deleted!.timeMs - other.deleted!.timeMs);
+    return Map.groupBy(oldestFirst, (topic) => topic.name);
+  });
 }
 
 /** Whether a deleted topic has yet to learn how the producer's transaction ends. */

@@ -83,20 +83,14 @@ function indexOf({ groupConfigs }: MetadataImage): GroupIndex {
   };
   for (const { groupId, configs } of groupConfigs.values()) {
     const topics = ownGroupConfig(QUEUE_TOPICS, configs);
-    for (const topic of topics ?? []) addTo(index.listing, topic, groupId);
+    for (const topic of topics ?? []) index.listing.getOrInsert(topic, []).push(groupId);
     if (topics?.length !== 0 && configs.has("share.auto.offset.reset")) {
       index.earlier.add(groupId);
       if (topics === undefined) index.unlisted.add(groupId);
       const deadLetterTopic = ownGroupConfig("errors.deadletterqueue.topic.name", configs);
-      if (deadLetterTopic) addTo(index.earlierByDeadLetterTopic, deadLetterTopic, groupId);
+      if (deadLetterTopic) index.earlierByDeadLetterTopic.getOrInsert(deadLetterTopic, []).push(groupId);
     }
   }
   indexes.set(groupConfigs, index);
   return index;
-}
-
-function addTo(lists: Map<string, string[]>, key: string, value: string): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [value]);
-  else list.push(value);
 }

@@ -1,6 +1,5 @@
 import type { Hashing, HashName, ScramCredential } from "../ports.ts";
 import type { AccessChange } from "./access.ts";
-import { fromBase64, toBase64 } from "./base64.ts";
 import type { MetadataImage } from "./image.ts";
 
 export type ScramMechanism = keyof typeof SCRAM_MECHANISMS;
@@ -62,7 +61,12 @@ export function scramCredential(
 
 export function readCredential(text: string): ScramCredential {
   const { salt, storedKey, serverKey, iterations }: StoredCredential = JSON.parse(text);
-  return { salt: fromBase64(salt), storedKey: fromBase64(storedKey), serverKey: fromBase64(serverKey), iterations };
+  return {
+    salt: Uint8Array.fromBase64(salt),
+    storedKey: Uint8Array.fromBase64(storedKey),
+    serverKey: Uint8Array.fromBase64(serverKey),
+    iterations,
+  };
 }
 
 /** The users that have credentials, in no particular order. */
@@ -154,9 +158,9 @@ export function scramChanges(
 
 export function storedForm({ salt, storedKey, serverKey, iterations }: ScramCredential): string {
   const stored: StoredCredential = {
-    salt: toBase64(salt),
-    storedKey: toBase64(storedKey),
-    serverKey: toBase64(serverKey),
+    salt: salt.toBase64(),
+    storedKey: storedKey.toBase64(),
+    serverKey: serverKey.toBase64(),
     iterations,
   };
   return JSON.stringify(stored);

@@ -1,6 +1,5 @@
 import type { BrokerOptions } from "../config/index.ts";
 import type { BrokerPorts, Hashing } from "../ports.ts";
-import { toBase64 } from "./base64.ts";
 import { type TokenParties, usersOf } from "./delegation-tokens.ts";
 
 const HMAC_BYTES = 64;
@@ -33,7 +32,7 @@ export class TokenPasswords {
     const texts = usersOf(token).flatMap((user) =>
       (listenerSettings?.plainPasswords?.(user) ?? []).map((password) => `\0${user}\0${password}`),
     );
-    const digest = (text: string) => toBase64(this.#hashing.hmac("sha256", this.#key, new TextEncoder().encode(text)));
+    const digest = (text: string) => this.#hashing.hmac("sha256", this.#key, new TextEncoder().encode(text)).toBase64();
     return [...new Set(texts)].map(digest);
   }
 

@@ -84,14 +84,12 @@ export function readName(value: string | null | undefined, name: string): string
 
 export function readTopicId(value: Uint8Array | null | undefined): TopicId {
   if (value?.length !== 16) throw corrupt("a topic id that is not 16 bytes");
-  let hex = "";
-  for (const byte of value) hex += byte.toString(16).padStart(2, "0");
-  return hex;
+  return value.toHex();
 }
 
 export function writeTopicId(topicId: TopicId): Uint8Array {
   if (!/^[0-9a-f]{32}$/.test(topicId)) throw unencodable("topic id", topicId);
-  return Uint8Array.from({ length: 16 }, (_, index) => Number.parseInt(topicId.slice(2 * index, 2 * index + 2), 16));
+  return Uint8Array.fromHex(topicId);
 }
 
 export function readTopicPartitions(

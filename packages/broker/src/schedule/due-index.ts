@@ -193,7 +193,7 @@ export class DueIndex {
       const alias = slots.aliases[slot]!;
       if (slots.dueMs[slot] !== dueMs || alias === 0 || slots.types[slot] !== type) continue;
       if (slots.offsets[slot]! >= offset) continue;
-      candidates.set(alias, [...(candidates.get(alias) ?? []), slot]);
+      candidates.getOrInsert(alias, []).push(slot);
       count++;
     }
     for (let slot = 0; slot < slots.aliases.length && candidates.size > 0; slot++) {

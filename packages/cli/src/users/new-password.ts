@@ -48,7 +48,7 @@ function onlyLine(bytes: Buffer): string {
 async function prompt(user: string, { input, output }: Terminal): Promise<string> {
   const discard = new Writable({ write: (_chunk, _encoding, done) => done() });
   // Without a history, the up arrow cannot repeat a typo.
-  const reader = createInterface({ input, output: discard, terminal: true, historySize: 0 });
+  using reader = createInterface({ input, output: discard, terminal: true, historySize: 0 });
   const lines = reader[Symbol.asyncIterator]();
   const ask = async (question: string): Promise<string> => {
     output.write(question);
@@ -57,11 +57,7 @@ async function prompt(user: string, { input, output }: Terminal): Promise<string
     if (done) throw Object.assign(new Error("canceled; nothing was changed"), { code: "CANCELED" });
     return value;
   };
-  try {
-    const password = await ask(`New password for ${escapeLine(user)}: `);
-    if (password === (await ask("Repeat the password: "))) return password;
-    throw new UsageError("the passwords do not match; nothing was changed");
-  } finally {
-    reader.close();
-  }
+  const password = await ask(`New password for ${escapeLine(user)}: `);
+  if (password === (await ask("Repeat the password: "))) return password;
+  throw new UsageError("the passwords do not match; nothing was changed");
 }

@@ -177,11 +177,9 @@ export async function writeChanges(
 }
 
 function senderOf(cluster: Cluster, topic: string): RecordSender {
-  const own = senders.get(cluster) ?? new Map<string, RecordSender>();
-  const sender =
-    own.get(topic) ?? new RecordSender(cluster, topic, "none", { createsTopic: false, deadlineMs: RETRY_TIMEOUT_MS });
-  senders.set(cluster, own.set(topic, sender));
-  return sender;
+  const own = senders.getOrInsertComputed(cluster, () => new Map());
+  const options = { createsTopic: false, deadlineMs: RETRY_TIMEOUT_MS };
+  return own.getOrInsertComputed(topic, () => new RecordSender(cluster, topic, "none", options));
 }
 
 function rescheduleRecord(job: StoredJob, dueHeader: RecordHeader): SentRecord {

@@ -22,7 +22,7 @@ export function level(
         if (more - less <= tolerance) break;
         if (failed.get(from)?.has(to)) continue;
         if (step(from, to)) return true;
-        failed.set(from, (failed.get(from) ?? new Set()).add(to));
+        failed.getOrInsertComputed(from, () => new Set()).add(to);
       }
     }
     return false;
@@ -77,8 +77,7 @@ function shiftBest(load: Load, from: NodeId, to: NodeId, count: number, topics?:
   for (const { draft } of candidates) {
     const gap = topicGaps.get(draft.topic) ?? topicGap(load, draft.topic, from, to);
     topicGaps.set(draft.topic, gap - 2);
-    if (!byGap.has(gap)) byGap.set(gap, []);
-    byGap.get(gap)!.push(draft);
+    byGap.getOrInsert(gap, []).push(draft);
   }
   let left = count;
   for (const gap of [...byGap.keys()].sort((a, b) => b - a)) {

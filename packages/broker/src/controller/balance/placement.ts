@@ -72,7 +72,7 @@ export class Load {
     const load = this.#on(nodeId);
     load.count++;
     load.bytes += this.bytesOf(draft);
-    load.topics.set(draft.topic, (load.topics.get(draft.topic) ?? new Set()).add(draft));
+    load.topics.getOrInsertComputed(draft.topic, () => new Set()).add(draft);
   }
 
   remove(nodeId: NodeId, draft: Draft): void {
@@ -83,7 +83,7 @@ export class Load {
   }
 
   #on(nodeId: NodeId): NodeLoad {
-    return this.#nodes.get(nodeId) ?? this.#nodes.set(nodeId, { count: 0, bytes: 0, topics: new Map() }).get(nodeId)!;
+    return this.#nodes.getOrInsertComputed(nodeId, () => ({ count: 0, bytes: 0, topics: new Map() }));
   }
 }
 

@@ -195,12 +195,13 @@ export class LogModel {
   }
 
   #partition(partition: number): PartitionModel {
-    let model = this.#partitions.get(partition);
-    if (model === undefined) {
-      model = { leader: -1, leaderEpoch: 0, batches: [], committedCount: 0, waiters: [] };
-      this.#partitions.set(partition, model);
-    }
-    return model;
+    return this.#partitions.getOrInsertComputed(partition, () => ({
+      leader: -1,
+      leaderEpoch: 0,
+      batches: [],
+      committedCount: 0,
+      waiters: [],
+    }));
   }
 }
 

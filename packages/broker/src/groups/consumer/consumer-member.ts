@@ -112,8 +112,7 @@ export class Roster {
     const { assigned, revoking } = member.assignment;
     for (const owned of [assigned, revoking]) {
       for (const [topicId, partitions] of owned) {
-        const ofTopic = this.#owners.get(topicId) ?? new Map<number, ConsumerMember>();
-        this.#owners.set(topicId, ofTopic);
+        const ofTopic = this.#owners.getOrInsertComputed(topicId, () => new Map());
         for (const partition of partitions.keys()) ofTopic.set(partition, member);
       }
     }

@@ -106,9 +106,9 @@ export class Subscriptions {
   }
 
   #named(names: readonly string[]): ReadonlySet<TopicId> {
-    const topics = this.#byList.get(names) ?? this.#share(names.flatMap((name) => this.#topics.idOf(name) ?? []));
-    this.#byList.set(names, topics);
-    return topics;
+    return this.#byList.getOrInsertComputed(names, () =>
+      this.#share(names.flatMap((name) => this.#topics.idOf(name) ?? [])),
+    );
   }
 
   #union(named: ReadonlySet<TopicId>, matches: TopicMatches): ReadonlySet<TopicId> {

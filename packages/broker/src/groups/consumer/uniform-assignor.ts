@@ -64,8 +64,7 @@ function keepWhatCanStay(
   const owners = new Map<TopicId, Map<number, AssignedMember>>();
   for (const member of members) {
     for (const [topicId, partitions] of member.before) {
-      const ofTopic = owners.get(topicId) ?? new Map<number, AssignedMember>();
-      owners.set(topicId, ofTopic);
+      const ofTopic = owners.getOrInsertComputed(topicId, () => new Map());
       for (const partition of partitions) if (mayKeep(member, topicId, partition)) ofTopic.set(partition, member);
     }
   }

@@ -112,7 +112,7 @@ export class ShareStateReplay {
   finish(): GroupProgress[] {
     const groups = new Map<string, Map<number, ShareState>>();
     for (const { key, state } of this.#states.byKey.values()) {
-      groups.set(key.groupId, (groups.get(key.groupId) ?? new Map()).set(key.partition, state));
+      groups.getOrInsertComputed(key.groupId, () => new Map()).set(key.partition, state);
     }
     return Array.from(groups, ([groupId, states]) => ({
       groupId,

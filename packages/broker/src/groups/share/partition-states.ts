@@ -248,7 +248,7 @@ export class PartitionStates implements StatePartitions {
     const name = this.#ports.topics.nameOf(topicId);
     if (name === undefined) return;
     this.names.set(topicId, name);
-    to.set(topicId, (to.get(topicId) ?? new Set()).add(partition));
+    to.getOrInsertComputed(topicId, () => new Set()).add(partition);
   }
 
   #forget(topicId: TopicId): void {

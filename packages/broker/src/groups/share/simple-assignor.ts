@@ -36,7 +36,7 @@ export function assignShares(members: readonly Subscriber[], partitions: Partiti
   for (const { subscribers, slots } of pools.values()) {
     for (const [{ memberId }, own] of distribute(subscribers, slots)) {
       const target = targets.get(memberId)!;
-      for (const { topicId, partition } of own) target.set(topicId, (target.get(topicId) ?? new Set()).add(partition));
+      for (const { topicId, partition } of own) target.getOrInsertComputed(topicId, () => new Set()).add(partition);
     }
   }
   return targets;

@@ -65,7 +65,7 @@ function racksOf(nodes: readonly RackedNode[]): Rack[] {
     if (known !== undefined) continue;
     const machine = { nodes: [candidate], load: 0 };
     machines.set(machineOf(node), machine);
-    racks.set(node.rack, [...(racks.get(node.rack) ?? []), machine]);
+    racks.getOrInsert(node.rack, []).push(machine);
   }
   return Array.from(racks.values(), (inRack) => {
     return { machines: inRack, size: inRack.reduce((sum, machine) => sum + machine.nodes.length, 0), load: 0 };
@@ -103,9 +103,7 @@ function freeMachines(racks: readonly Rack[], chosen: ReadonlySet<Candidate>): M
       if (count === machine.nodes.length || count > fewest) continue;
       if (count < fewest) free = new Map();
       fewest = count;
-      const others = free.get(rack);
-      if (others === undefined) free.set(rack, [machine]);
-      else others.push(machine);
+      free.getOrInsert(rack, []).push(machine);
     }
   }
   return free;
@@ -128,9 +126,7 @@ function balanceLeaders(partitions: readonly Candidate[][]): void {
 function moveOneLeadership(partitions: readonly Candidate[][], from: Candidate): boolean {
   const ledBy = new Map<Candidate, Candidate[][]>();
   for (const replicas of partitions) {
-    const led = ledBy.get(replicas[0]!);
-    if (led === undefined) ledBy.set(replicas[0]!, [replicas]);
-    else led.push(replicas);
+    ledBy.getOrInsert(replicas[0]!, []).push(replicas);
   }
   /** For each node, the partition whose leadership it would receive. */
   const reached = new Map<Candidate, Candidate[] | null>([[from, null]]);

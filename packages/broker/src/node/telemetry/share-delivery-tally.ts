@@ -28,12 +28,11 @@ export class ShareDeliveryTally {
     let count = 0;
     for (const { key, topic, inFlightCount, counters } of partitions) {
       const id = `${topic} ${key.groupId}`;
-      const sum = seen.get(id) ?? {
+      const sum = seen.getOrInsertComputed(id, () => ({
         labels: { group: key.groupId, topic },
         counters: this.#topics.get(id)?.counters ?? new DeliveryCounters(),
         inFlightCount: 0,
-      };
-      seen.set(id, sum);
+      }));
       if (!this.#topics.has(id)) this.#topics.set(id, sum);
       sum.inFlightCount += inFlightCount;
       const added = this.#added.get(counters);

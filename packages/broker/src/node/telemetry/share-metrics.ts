@@ -83,8 +83,7 @@ function* lags(source: ShareSource): Iterable<Sample> {
     const { name: topic, partitions } = source.image().topics.get(key.topicId) ?? {};
     if (topic === undefined || state.startOffset < 0) continue;
     const id = `${topic} ${key.groupId}`;
-    const sum = sums.get(id) ?? { labels: { group: key.groupId, topic }, value: 0 };
-    sums.set(id, sum);
+    const sum = sums.getOrInsertComputed(id, () => ({ labels: { group: key.groupId, topic }, value: 0 }));
     const log = source.offsets(key.topicId, key.partition);
     const gaps = partitions?.[key.partition]?.restoreGaps;
     const lag = shareLag(withoutLostRecords(state, key, source.image()), log?.highWatermark, gaps);

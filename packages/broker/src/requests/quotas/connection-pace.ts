@@ -37,8 +37,7 @@ export class ConnectionPace {
     const ownMax = listenerMax?.get(listener) ?? INT_MAX;
     if (max === INT_MAX && ownMax === INT_MAX) return 0;
     const nowMs = clock.monotonicMs();
-    const own = this.#byListener.get(listener) ?? new WindowedRate(windows);
-    this.#byListener.set(listener, own);
+    const own = this.#byListener.getOrInsertComputed(listener, () => new WindowedRate(windows));
     this.#all.add(1, nowMs);
     own.add(1, nowMs);
     return Math.min(windows.sizeMs, Math.max(this.#all.excessMs(max, nowMs), own.excessMs(ownMax, nowMs)));

@@ -103,13 +103,14 @@ export class AclIndex {
   }
 
   #add(acl: Acl): void {
-    const patterns = this.#types.get(acl.resourceType) ?? { literal: new Map(), prefixed: new Map(), lengths: [] };
-    this.#types.set(acl.resourceType, patterns);
+    const patterns = this.#types.getOrInsertComputed(acl.resourceType, () => ({
+      literal: new Map(),
+      prefixed: new Map(),
+      lengths: [],
+    }));
     const byName = namesOf(patterns, acl);
-    const pattern: Pattern = byName.get(acl.resourceName) ?? new Map();
-    byName.set(acl.resourceName, pattern);
-    const entries = pattern.get(acl.principal) ?? [];
-    pattern.set(acl.principal, entries);
+    const pattern: Pattern = byName.getOrInsertComputed(acl.resourceName, () => new Map());
+    const entries = pattern.getOrInsert(acl.principal, []);
     entries.push({ acl, isFrom: hostTest(acl.host) });
     if (acl.patternType === PATTERN.prefixed) patterns.lengths = lengthsOf(patterns, acl.resourceName.length);
   }

@@ -27,8 +27,7 @@ export function isRestrictedAt(acls: PersistentMap<string>, principal: string, a
 }
 
 function hostAclsOf(acls: PersistentMap<string>, principal: string): HostAcl[] {
-  const byPrincipal = byVersion.get(acls) ?? indexHostAcls(acls);
-  byVersion.set(acls, byPrincipal);
+  const byPrincipal = byVersion.getOrInsertComputed(acls, () => indexHostAcls(acls));
   return [principal, ANY_PRINCIPAL].flatMap((each) => byPrincipal.get(each) ?? []);
 }
 
@@ -36,8 +35,9 @@ function indexHostAcls(acls: PersistentMap<string>): ReadonlyMap<string, readonl
   const byPrincipal = new Map<string, HostAcl[]>();
   for (const { principal, host, permissionType } of Array.from(acls.values(), readAcl)) {
     if (host === ANY_HOST) continue;
-    if (!byPrincipal.has(principal)) byPrincipal.set(principal, []);
-    byPrincipal.get(principal)!.push({ isAllow: permissionType === PERMISSION.allow, matches: hostTest(host) });
+    byPrincipal
+      .getOrInsert(principal, [])
+      .push({ isAllow: permissionType === PERMISSION.allow, matches: hostTest(host) });
   }
   return byPrincipal;
 }

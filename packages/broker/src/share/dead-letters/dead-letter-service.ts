@@ -47,8 +47,7 @@ export class DeadLetterService implements DeadLetterWriter {
 
   write(letters: DeadLetters, done: (error: number) => void): void {
     const key = `${letters.topicId}:${letters.partition}:${letters.groupId}`;
-    const queue = this.#queued.get(key) ?? [];
-    this.#queued.set(key, queue);
+    const queue = this.#queued.getOrInsert(key, []);
     queue.push({ letters, done });
     this.#schedule();
   }

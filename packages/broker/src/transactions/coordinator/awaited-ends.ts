@@ -20,9 +20,7 @@ export class AwaitedEnds {
   /** Calls back once: when the transaction completes, the wait times out, or the shard closes. */
   wait(transactionalId: string, resume: () => void): void {
     const timer = this.#timers.set(WAIT_MS_MAX, () => this.release(transactionalId));
-    const waiting = this.#waiting.get(transactionalId) ?? [];
-    this.#waiting.set(transactionalId, waiting);
-    waiting.push({ timer, resume });
+    this.#waiting.getOrInsert(transactionalId, []).push({ timer, resume });
   }
 
   /** Releases the waiters of a completed transaction. */

@@ -105,8 +105,7 @@ function recordCompletion({ current, recordEpoch, origin, runs, markers }: Produ
   const outcome = outcomeOfStatus(current);
   for (const at of listPartitions(current.partitions)) {
     const name = nameOf(at);
-    const known = runs.get(name) ?? [origin];
-    runs.set(name, known);
+    const known = runs.getOrInsertComputed(name, () => [origin]);
     append(known, { outcome, recordEpoch, markerEpoch: current.producerEpoch, position: markers.get(name) ?? null });
   }
   markers.clear();

@@ -93,9 +93,9 @@ export class MarkerDelivery {
         const position = endPosition(at);
         local.endTransaction(at, end, (error) => this.#onResult(at, error, position, onResult));
       } else {
-        const led = byLeader.get(partition.leader) ?? [];
-        byLeader.set(partition.leader, led);
-        led.push({ ...at, topicId: topic.topicId, leaderEpoch: partition.leaderEpoch });
+        byLeader
+          .getOrInsert(partition.leader, [])
+          .push({ ...at, topicId: topic.topicId, leaderEpoch: partition.leaderEpoch });
       }
     }
     for (const [leader, led] of byLeader) this.#ask(leader, end, led, onResult);

@@ -88,8 +88,7 @@ function changesByNode(image: MetadataImage, changes: readonly Reassignment[]): 
     const partition = image.topics.get(change.topicId)?.partitions[change.partition];
     if (partition === undefined || deletionsOf(partition, change.target).length === 0) continue;
     for (const node of partition.replicas.filter((each) => isLive(image, each))) {
-      if (!byNode.has(node)) byNode.set(node, []);
-      byNode.get(node)!.push(change);
+      byNode.getOrInsert(node, []).push(change);
     }
   }
   return byNode;
