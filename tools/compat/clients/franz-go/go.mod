@@ -5,8 +5,8 @@ go 1.27
 require (
 	github.com/hamba/avro/v2 v2.31.0
 	github.com/twmb/franz-go v1.22.6
-	github.com/twmb/franz-go/pkg/kadm v1.20.1
-	github.com/twmb/franz-go/pkg/sr v1.9.0
+	github.com/twmb/franz-go/pkg/kadm v1.20.2
+	github.com/twmb/franz-go/pkg/sr v1.10.1
 	google.golang.org/protobuf v1.36.12
 )
 
