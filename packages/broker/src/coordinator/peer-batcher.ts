@@ -71,8 +71,11 @@ export class PeerBatcher<Payload, Result> {
 
   /** Calls `done` once, asynchronously: with null if no response arrived and the outcome is unknown. */
   ask(node: NodeId, asked: Payload, done: (result: Result | null) => void): void {
-    const recipient: Recipient<Payload, Result> = this.#recipients.get(node) ?? { waiting: [], open: 0, held: null };
-    this.#recipients.set(node, recipient);
+    const recipient: Recipient<Payload, Result> = this.#recipients.getOrInsertComputed(node, () => ({
+      waiting: [],
+      open: 0,
+      held: null,
+    }));
     recipient.waiting.push({ asked, done });
     if (recipient.waiting.length === 1) this.#peers.timers.defer(() => this.#flush(node, recipient));
   }

@@ -124,7 +124,7 @@ function ownersOf(claims: readonly Claim[]): ReadonlyMap<string, Partitions> {
   const owners = new Map(claims.map(({ memberId }) => [memberId, new Map<TopicId, Set<number>>()]));
   const taken = new Map<TopicId, Set<number>>();
   const add = (to: Map<TopicId, Set<number>>, topicId: TopicId, partition: number) =>
-    to.set(topicId, (to.get(topicId) ?? new Set<number>()).add(partition));
+    to.getOrInsertComputed(topicId, () => new Set<number>()).add(partition);
   for (const source of ["assigned", "owned"] as const) {
     for (const claim of claims.toSorted((one, other) => other.generationId - one.generationId)) {
       for (const [topicId, partitions] of claim[source]) {

@@ -512,9 +512,7 @@ export function byTopic(
 ): readonly TopicPartitions[] {
   const topics = new Map<TopicId, number[]>();
   for (const { topicId, partition } of partitions) {
-    const known = topics.get(topicId);
-    if (known === undefined) topics.set(topicId, [partition]);
-    else known.push(partition);
+    topics.getOrInsert(topicId, []).push(partition);
   }
   return Array.from(topics, ([topicId, partitions]) => ({ topicId, partitions }));
 }

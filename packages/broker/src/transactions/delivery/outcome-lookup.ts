@@ -38,9 +38,7 @@ export class OutcomeLookup {
     }
     const byLeader = new Map<NodeId, LedPartition[]>();
     for (const { leader, partition, leaderEpoch } of topic.partitions) {
-      const led = byLeader.get(leader) ?? [];
-      byLeader.set(leader, led);
-      led.push({ partition, leaderEpoch });
+      byLeader.getOrInsert(leader, []).push({ partition, leaderEpoch });
     }
     const responses: OutcomeResponse[] = [];
     for (const [leader, partitions] of byLeader) {

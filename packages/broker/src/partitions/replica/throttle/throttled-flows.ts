@@ -99,8 +99,7 @@ function fairRates(flows: readonly Flow[]): Map<Flow, number> {
   const open = new Map<Limit, { left: number; readonly flows: Set<Flow> }>();
   for (const flow of flows) {
     for (const limit of flow.limits) {
-      if (!open.has(limit)) open.set(limit, { left: limit.bytesPerS, flows: new Set() });
-      open.get(limit)!.flows.add(flow);
+      open.getOrInsertComputed(limit, () => ({ left: limit.bytesPerS, flows: new Set() })).flows.add(flow);
     }
   }
   const rates = new Map<Flow, number>();

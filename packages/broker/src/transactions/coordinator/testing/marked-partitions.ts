@@ -93,8 +93,10 @@ export class MarkedPartitions implements MarkerDelivery {
 
   #known({ topic, partition }: TopicPartition, producerId: number): KnownProducer {
     const key = `${topic} ${partition} ${producerId}`;
-    const known = this.#producers.get(key) ?? { producerEpoch: -1, coordinatorEpoch: -1, open: new Set<string>() };
-    this.#producers.set(key, known);
-    return known;
+    return this.#producers.getOrInsertComputed(key, () => ({
+      producerEpoch: -1,
+      coordinatorEpoch: -1,
+      open: new Set<string>(),
+    }));
   }
 }
