@@ -12,8 +12,9 @@ resources:
   - service.yaml
   - statefulset.yaml
   - disruption-budget.yaml
-  # The script of the preStop hook, which the Helm chart uses too.
-  - ../helm/chronik/scripts
+configMapGenerator:
+  - name: chronik-scripts
+    files: [pre-stop.mjs]
 labels:
   - pairs:
       app.kubernetes.io/part-of: chronik

@@ -22,8 +22,7 @@ export async function checkDeployFiles({ steps, directory, root }: ExampleContex
     const project = join(directory, "manifests");
     mkdirSync(project);
     const [kustomization] = read<{ resources: string[] }>(join(files, "kubernetes/kustomization.yaml"));
-    const manifests = kustomization!.resources.filter((file) => file.endsWith(".yaml"));
-    const objects = manifests.flatMap((file) => read<Manifest>(join(files, "kubernetes", file)));
+    const objects = kustomization!.resources.flatMap((file) => read<Manifest>(join(files, "kubernetes", file)));
     writeFileSync(join(project, "package.json"), '{ "type": "module" }');
     writeFileSync(join(project, "manifests.ts"), objects.map(asTypeScript).join("\n"));
     await runCommand(`npm install --ignore-scripts --no-audit --no-fund ${TYPES}`, project);

@@ -1,6 +1,6 @@
 /** @module-tag repository */
 
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type ConfigDefinition, isNodeConfigName, NODE_CONFIGS } from "@chronik/broker/internal";
 import { nodeDisk } from "@chronik/wal/node";
@@ -112,4 +112,19 @@ it("statefulset.yaml configures initial voters, and additional replicas join the
   expect(first.config.clientListeners[0]?.advertised).toEqual({ host: "chronik-0.chronik.messages", port: 9092 });
   expect(fourth.config).toMatchObject({ nodeId: 3, voters: { size: 0 } });
   expect(fourth.config.broker.peering.address).toEqual({ host: "chronik-3.chronik", port: 9192 });
+});
+
+it("the manifests need no file outside their directory, because users copy it alone", () => {
+  const directory = join(DEPLOY, "kubernetes");
+  const { resources, configMapGenerator } = parse(readFileSync(join(directory, "kustomization.yaml"), "utf8"));
+  const needed = [...resources, ...configMapGenerator.flatMap(({ files }: { files: string[] }) => files)];
+  const present = readdirSync(directory, { withFileTypes: true }).filter((entry) => entry.isFile());
+  expect(present.map(({ name }) => name)).toEqual(expect.arrayContaining(needed));
+});
+
+it("the manifests and the chart have the same preStop hook", () => {
+  const [manifests, chart] = ["kubernetes", "helm/chronik/scripts"].map((directory) =>
+    readFileSync(join(DEPLOY, directory, "pre-stop.mjs"), "utf8"),
+  );
+  expect(manifests).toBe(chart);
 });

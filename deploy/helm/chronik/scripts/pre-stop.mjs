@@ -11,7 +11,8 @@
 // Kubernetes does not probe a terminating pod, so the hook kills a frozen node. That needs shareProcessNamespace,
 // because process 1 cannot be killed from inside its container.
 //
-// deploy/kubernetes and the Helm chart have identical copies of this file.
+// deploy/kubernetes and the Helm chart have identical copies of this file, because users copy either directory alone.
+// A symbolic link would not survive that, and Kustomize rejects one that leaves its directory.
 import { spawn } from "node:child_process";
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
