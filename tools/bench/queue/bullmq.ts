@@ -79,7 +79,7 @@ function connect(load: NodeJS.Require, port: number): QueueClient {
     add: (data, delay) => queue.add("job", data, delay === undefined ? {} : { delay }),
     addBulk: (jobs) => queue.addBulk(jobs.map(({ data, delay }) => ({ name: "job", data, opts: { delay } }))),
     countDelayed: () => queue.getDelayedCount(),
-    listDelayed: (limit) => queue.getDelayed(0, limit - 1),
+    seekDelayed: async (position) => (limit) => queue.getDelayed(position, position + limit - 1),
     hasJob: async (id) => (await queue.getJob(id)) !== undefined,
     async startWorker({ concurrency, handle, onCompleted, onError }) {
       const worker = new Worker(QUEUE, async (job: { data: JobData }) => handle(job.data), { connection, concurrency });

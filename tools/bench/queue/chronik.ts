@@ -6,6 +6,7 @@ import { startChronikNode } from "../../servers/chronik.ts";
 import type { JobData, QueueClient, System } from "./system.ts";
 
 const TOPIC = "jobs";
+const PAGE_JOBS_MAX = 1000;
 /** The build is measured, as applications use it. */
 const BUILT_QUEUE = new URL("../../../packages/queue/dist/index.js", import.meta.url).href;
 const { Queue, Worker }: typeof import("../../../packages/queue/src/index.ts") = await import(BUILT_QUEUE);
@@ -33,7 +34,16 @@ function connect(brokers: string): QueueClient {
     add: (data, delay) => queue.add(data, { delay }),
     addBulk: (jobs) => queue.addBulk(jobs),
     countDelayed: async () => (await queue.getJobCounts()).delayed,
-    listDelayed: async (limit) => (await queue.getJobs({ state: "delayed", limit })).jobs,
+    async seekDelayed(position) {
+      let cursor: string | undefined;
+      for (let left = position; left > 0;) {
+        const page = await queue.getJobs({ state: "delayed", limit: Math.min(left, PAGE_JOBS_MAX), cursor });
+        if (page.cursor === null) throw new Error(`the delayed jobs end before position ${position}`);
+        left -= page.jobs.length;
+        cursor = page.cursor;
+      }
+      return async (limit) => (await queue.getJobs({ state: "delayed", limit, cursor })).jobs;
+    },
     hasJob: async (id) => Boolean(await queue.getJob(id)),
     async startWorker({ concurrency, handle, onCompleted, onError }) {
       const worker = new Worker<JobData>(TOPIC, ({ data }) => handle(data), { brokers, concurrency });

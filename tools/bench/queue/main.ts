@@ -48,6 +48,7 @@ const rounds = positiveInteger("rounds", values.rounds);
 
 /** Jobs per turn that are added one at a time. */
 const LATENCY_JOBS = 500;
+const TARGETS = { jobsPerSecondRatio: 3, memoryGrowthBytes: 100e6, readMs: 100 };
 
 interface Figures {
   readonly name: string;
@@ -68,7 +69,8 @@ async function run(directory: string, signal: AbortSignal): Promise<void> {
       await system.start();
       await withClient(system, (client) => client.setup());
     }
-    console.log(formatTable(await measure(systems, signal)));
+    const summary = await measure(systems, signal);
+    console.log(`${formatTable(summary)}\n${formatTargets(summary[0]!, summary[1]!)}`);
   } finally {
     await Promise.all(systems.map((system) => system.kill()));
   }
@@ -117,10 +119,33 @@ function formatTable(summary: readonly Figures[]): string {
     row("  immediate jobs per second", ({ loadedJobsPerSecond }) => formatInteger(loadedJobsPerSecond)),
     row("  growth of the server's resident memory", (each) => `${formatInteger(each.memoryGrowthBytes / 1e6)} MB`),
     readRow(`  first page of ${PAGE_JOBS} jobs`, "firstPage"),
+    readRow("  the page after 90% of the jobs", "deepPage"),
     readRow("  lookup of a job by id", "hit"),
     readRow("  lookup of an unknown id", "miss"),
     row("  restart after SIGKILL until ready", ({ readyMs }) => `${formatInteger(readyMs)} ms`),
     row("  restart until a delayed job is accepted", ({ schedulingMs }) => `${formatInteger(schedulingMs)} ms`),
+  ].join("\n");
+}
+
+function formatTargets(chronik: Figures, bullMq: Figures): string {
+  const ratio = chronik.jobsPerSecond / bullMq.jobsPerSecond;
+  const growthBytes = chronik.memoryGrowthBytes;
+  const readMs = Math.max(...Object.values(chronik.reads).map(({ slowestMs }) => slowestMs));
+  const row = (label: string, value: string, isMet: boolean) =>
+    formatRow([label, value, isMet ? "met" : "MISSED"], 46, 28);
+  return [
+    "Chronik's targets:",
+    row(
+      `  at least ${TARGETS.jobsPerSecondRatio} times BullMQ's jobs per second`,
+      `${ratio.toFixed(2)} times`,
+      ratio >= TARGETS.jobsPerSecondRatio,
+    ),
+    row(
+      `  memory growth under ${TARGETS.memoryGrowthBytes / 1e6} MB`,
+      `${formatInteger(growthBytes / 1e6)} MB`,
+      growthBytes < TARGETS.memoryGrowthBytes,
+    ),
+    row(`  slowest page or lookup under ${TARGETS.readMs} ms`, `${readMs.toFixed(1)} ms`, readMs < TARGETS.readMs),
   ].join("\n");
 }
 

@@ -1,4 +1,4 @@
-/** Times the page and the lookups with which an operator finds a delayed job. */
+/** Times the pages and lookups with which an operator finds a delayed job. */
 import { randomInt, randomUUID } from "node:crypto";
 import { median } from "../shared/statistics.ts";
 import type { QueueClient } from "./system.ts";
@@ -11,17 +11,22 @@ interface Timing {
   readonly slowestMs: number;
 }
 
-export type ReadTimes = Readonly<Record<"firstPage" | "hit" | "miss", Timing>>;
+export type ReadTimes = Readonly<Record<"firstPage" | "deepPage" | "hit" | "miss", Timing>>;
 
 /** `ids` are those of some of the `count` delayed jobs. No read is repeated to warm up, so the slowest may be cold. */
 export async function measureReads(client: QueueClient, count: number, ids: readonly string[]): Promise<ReadTimes> {
   // Opens the connections.
   await client.countDelayed();
-  const readPage = async () => (await client.listDelayed(PAGE_JOBS)).length;
+  const timePage = async (position: number) => {
+    const read = await client.seekDelayed(position);
+    const expected = Math.min(PAGE_JOBS, count - position);
+    return time(`the size of the page at ${position}`, expected, async () => (await read(PAGE_JOBS)).length);
+  };
   return {
-    firstPage: await time("the size of the first page", Math.min(PAGE_JOBS, count), readPage),
+    firstPage: await timePage(0),
     hit: await time("whether a delayed job is found", true, () => client.hasJob(ids[randomInt(ids.length)]!)),
     miss: await time("whether an unknown id is found", false, () => client.hasJob(randomUUID())),
+    deepPage: await timePage(Math.floor(0.9 * count)),
   };
 }
 

@@ -22,8 +22,8 @@ export interface QueueClient {
   /** Resolves with the jobs, in the same order. */
   addBulk(jobs: readonly { data: JobData; delay: number }[]): Promise<readonly { readonly id: string }[]>;
   countDelayed(): Promise<number | null>;
-  /** Returns the first delayed jobs, in the order of their due times. */
-  listDelayed(limit: number): Promise<readonly unknown[]>;
+  /** Returns a function that reads the delayed jobs from this position on, in the order of their due times. */
+  seekDelayed(position: number): Promise<(limit: number) => Promise<readonly unknown[]>>;
   hasJob(id: string): Promise<boolean>;
   /** Resolves when the worker is ready. */
   startWorker(options: WorkerOptions): Promise<{ close(): Promise<void> }>;
