@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { FrameReader } from "@chronik/common/wire";
 import { type BatchInput, type Compression, encodeBatch, readBatches } from "@chronik/kafka-protocol";
 import { type Command, findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import type { Cluster } from "../../../packages/chaos-cli/src/cluster.ts";
@@ -103,18 +104,16 @@ async function consume(endpoint: Endpoint, { name, ends }: Topic, startOffset: n
   const endMs = performance.now() + SECONDS * 1000;
   let [fetchOffset, recordBytes] = [startOffset, 0];
   const send = () => socket.write(encodeFetch(name, [{ partition: 0, fetchOffset }]));
-  let received = Buffer.alloc(0);
+  const frames = new FrameReader();
   send();
   for await (const chunk of socket) {
-    received = Buffer.concat([received, chunk]);
-    if (received.length >= 4 && received.length === 4 + received.readUInt32BE(0)) {
-      const { errorCode, records } = decodeResponse(FETCH, received.subarray(4)).responses[0]!.partitions[0]!;
+    for (const frame of frames.push(chunk)) {
+      const { errorCode, records } = decodeResponse(FETCH, frame).responses[0]!.partitions[0]!;
       if (errorCode !== 0) throw new Error(`error ${errorCode} for a fetch of ${name} at offset ${fetchOffset}`);
       for (const { header } of readBatches(records ?? new Uint8Array())) {
         fetchOffset = (header.baseOffset + header.recordsCount) % ends[0]!;
         recordBytes += header.sizeBytes;
       }
-      received = Buffer.alloc(0);
       send();
     }
     if (performance.now() > endMs + (recordBytes === 0 ? FIRST_RECORDS_MS_MAX : 0)) return recordBytes;

@@ -2,7 +2,12 @@ import { on } from "node:events";
 import type { Socket } from "node:net";
 import { FrameReader } from "@chronik/common/wire";
 
-/** Passes each frame of a socket to `receive`, with its length prefix. Suitable only for small frames. */
+/**
+ * Passes each frame of a socket to `receive`, with its length prefix. Suitable only for small frames.
+ *
+ * `FrameReader` removes the prefix, which the floor's nodes forward and write with the frame. Adding it again would
+ * slow down the reference that the brokers are compared with.
+ */
 export function readFrames(socket: Socket, receive: (frame: Buffer) => void): void {
   let partial: Buffer | null = null;
   socket.setNoDelay(true).on("data", (chunk: Buffer) => {
