@@ -3,7 +3,7 @@ import assert from "node:assert";
 import kafkajs from "kafkajs";
 import * as platformatic1 from "platformatic-1";
 import * as platformatic2 from "platformatic-2";
-// ../main.mjs extracts this file from that page.
+// ../main.ts extracts this file from that page.
 import { createSender } from "./sender.mjs";
 
 export const TOPIC = "orders";

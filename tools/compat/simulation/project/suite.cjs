@@ -1,4 +1,4 @@
-// The tests that every test runner runs with every client. ../runners.mjs writes the test files that call this one.
+// The tests that every test runner runs with every client. ../runners.ts writes the test files that call this one.
 const assert = require("node:assert/strict");
 const { once } = require("node:events");
 const fs = require("node:fs");
