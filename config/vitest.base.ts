@@ -65,7 +65,7 @@ export const baseConfig: ViteUserConfig = {
     ...common,
     include: ["**/*.test.ts"],
     exclude: ["**/*.integration.test.ts", "**/node_modules/**", "**/dist/**", "examples/**", ...findSkippedFiles()],
-    globalSetup: pathOf("../scripts/generate-protobuf.ts"),
+    globalSetup: pathOf("../scripts/generate-protobuf.mjs"),
     // Not threads: while one thread spawns a process, the child holds a copy of every thread's sockets until it calls
     // exec. A listener that another test has just closed would still accept connections and occupy its port.
     pool: "forks",

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { packPackage } from "../tools/release/pack-package.ts";
 import { publicPackages, readManifest } from "../tools/release/public-packages.ts";
-import { root, run } from "./bootstrap.ts";
+import { root, run } from "./bootstrap.mjs";
 
 const USAGE = `Usage: node ${join(root, "scripts/install.mjs")} [options of npm install] <package>...
 

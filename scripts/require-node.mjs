@@ -1,5 +1,5 @@
 // Exits on an unsupported Node.js. This is JavaScript, because a Node.js that cannot run TypeScript must get this far.
-const [major, minor] = process.versions.node.split(".").map(Number);
+const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 if (major < 26 || (major === 26 && minor < 1)) {
   console.error(`Chronik needs Node.js 26.1 or newer; this is ${process.versions.node}.`);
   process.exit(1);

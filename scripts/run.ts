@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { ensureGenerated, ensureInstalled, root, run, toolEnvironment } from "./bootstrap.ts";
+import { ensureGenerated, ensureInstalled, root, run, toolEnvironment } from "./bootstrap.mjs";
 import { withLock } from "./checkout-lock.ts";
 
 /** The checks of `npm run verify <name>`. Each has a command of the same name below. */

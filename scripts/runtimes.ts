@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "./bootstrap.ts";
+import { root } from "./bootstrap.mjs";
 
 /** The minimum that `engines` states, and the latest release. */
 export const NODE_VERSIONS = ["26.1.0", "26.15.1"];

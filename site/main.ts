@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { ensureInstalled as ensureWorkspaceInstalled, run } from "../scripts/bootstrap.ts";
+import { ensureInstalled as ensureWorkspaceInstalled, run } from "../scripts/bootstrap.mjs";
 import { DIST, SITE } from "./src/paths.ts";
 import { SiteError } from "./src/site-error.ts";
 

@@ -1,7 +1,7 @@
 // Maps the files of the repository, and the links between them, to addresses on the site.
 import { existsSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { CONTENTS, HOME } from "./paths.ts";
 
 interface Target {

@@ -1,7 +1,7 @@
 // Finds what the site contains: the manual, the pages of the published packages, and everything that they link to.
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, posix, relative } from "node:path";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { git } from "../../tools/release/git.ts";
 import { publicPackages } from "../../tools/release/public-packages.ts";
 import { resolveLink } from "./addresses.ts";

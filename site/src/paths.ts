@@ -1,7 +1,7 @@
 // The directories of the site. Elsewhere, a "path" is relative to the repository and has forward slashes.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 
 export const SITE = join(root, "site");
 export const DIST = join(SITE, "dist");

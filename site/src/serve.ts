@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, watchFile } from "node:fs";
 import { join } from "node:path";
 import { type PreviewServer, preview } from "vite";
 import { createServer } from "vitepress";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { collectContent } from "./content.ts";
 import { SITE, STAGE } from "./paths.ts";
 import { SiteError } from "./site-error.ts";

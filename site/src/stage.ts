@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { createSync as createArchive } from "tar";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { downloadAddress, pageAddress } from "./addresses.ts";
 import type { Content } from "./content.ts";
 import { archiveAddress, filePage, listing } from "./file-pages.ts";

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { ensureInstalled, root, run, toolEnvironment } from "../../scripts/bootstrap.ts";
+import { ensureInstalled, root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
 import { findTests, mayHaveLongTests } from "../../scripts/test-files.ts";
 import { exitWithUsageError, parseFlags } from "../command.ts";
 

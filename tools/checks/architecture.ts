@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { cruise, type ICruiseResult, type IModule } from "dependency-cruiser";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { layerRules, type Rule, rules } from "./import-rules.ts";
 
 const MODULES_MIN = 50;

@@ -4,7 +4,7 @@
 // and the last would run alone on one core.
 import type { SpawnSyncOptions } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
-import { root, run } from "../../scripts/bootstrap.ts";
+import { root, run } from "../../scripts/bootstrap.mjs";
 import { findTests, hasModuleTag } from "../../scripts/test-files.ts";
 
 /** Has an empty file for each hash that has passed. `npm test -- --force` deletes it. */

@@ -1,7 +1,7 @@
 // Tests the console in a real browser: its views against a fake cluster, and its actions against a secured node. Covers
 // content, keyboard use, narrow screens and axe's accessibility rules.
 import { join } from "node:path";
-import { ensureInstalled, root, run } from "../../scripts/bootstrap.ts";
+import { ensureInstalled, root, run } from "../../scripts/bootstrap.mjs";
 
 const HELP = `npm run verify console -- [--install] [<file name pattern>] [-t <test name pattern>]
 

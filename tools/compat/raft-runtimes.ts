@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";
-import { root, run } from "../../scripts/bootstrap.ts";
+import { root, run } from "../../scripts/bootstrap.mjs";
 import { installNode, NODE_VERSIONS } from "../../scripts/runtimes.ts";
 import { bunCommand, denoCommand, OFFLINE } from "./runtimes/bun-and-deno.ts";
 

@@ -1,5 +1,5 @@
 // Prints the pages and words of the manual at a commit: `node tools/docs/count.ts [<commit>]`.
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { git } from "../release/git.ts";
 
 /** Marks a whole page. Pages that only contain generated lists count as written. */

@@ -3,7 +3,7 @@
 // Private packages have no changesets, so bundled-changes.ts finds their changes in the git history.
 import { join } from "node:path";
 import getReleasePlan from "@changesets/get-release-plan";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { hasFullHistory, missingReleases } from "./bundled-changes.ts";
 import { readManifest } from "./public-packages.ts";
 

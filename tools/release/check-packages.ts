@@ -4,7 +4,7 @@ import { mkdtempDisposableSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { root, toolEnvironment } from "../../scripts/bootstrap.ts";
+import { root, toolEnvironment } from "../../scripts/bootstrap.mjs";
 import { command } from "./command.ts";
 import { type Manifest, publicPackages, readManifest } from "./public-packages.ts";
 

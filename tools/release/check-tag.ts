@@ -1,6 +1,6 @@
 // Usage: node tools/release/check-tag.ts <tag>
 // Exits with code 1 unless the tag can release the current commit. It is the first step of the release workflow.
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { checkoutProblems, tagProblems } from "./preconditions.ts";
 
 const [tag] = process.argv.slice(2);

@@ -2,7 +2,7 @@
 // and its git tag, so a run that fails leaves nothing that the next one cannot complete.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { absoluteLinks } from "./absolute-links.ts";
 import { publicPackages, readManifest } from "./public-packages.ts";
 import { releasedRepository } from "./repository.ts";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { run } from "../../scripts/bootstrap.ts";
+import { run } from "../../scripts/bootstrap.mjs";
 import { readManifest } from "./public-packages.ts";
 
 /**

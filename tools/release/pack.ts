@@ -1,7 +1,7 @@
 // Packs every published package into packed/chronik-<name>.tgz.
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { packPackage } from "./pack-package.ts";
 import { publicPackages } from "./public-packages.ts";
 

@@ -1,7 +1,7 @@
 // Finds the published packages.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 
 type Strings = Readonly<Record<string, string>>;
 

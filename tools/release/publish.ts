@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { root, run, toolEnvironment } from "../../scripts/bootstrap.ts";
+import { root, run, toolEnvironment } from "../../scripts/bootstrap.mjs";
 import { checkoutProblems } from "./preconditions.ts";
 import { confineToLoopback } from "./rehearsal/loopback.ts";
 import { releasedRepository } from "./repository.ts";

@@ -2,7 +2,7 @@
 // release leaves the checkout unchanged.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { root, toolEnvironment } from "../../scripts/bootstrap.ts";
+import { root, toolEnvironment } from "../../scripts/bootstrap.mjs";
 import { absoluteLinks } from "./absolute-links.ts";
 import { command } from "./command.ts";
 import { installingFromNpm } from "./install-source.ts";

@@ -1,7 +1,7 @@
 // Rewrites the pages to install the packages from npm. See docs/internals/releasing.md.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../scripts/bootstrap.ts";
+import { root } from "../../scripts/bootstrap.mjs";
 import { installingFromNpm, pagesInstallingFromClone } from "./install-source.ts";
 
 const pages = pagesInstallingFromClone(root);

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.ts";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { type Checks, linesOf, matches, type Run, same, works } from "./checks.ts";
 import { javaWith, type KafkaTools } from "./java.ts";
 import { checkJavaTransactions } from "./java-transactions.ts";

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.ts";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { exitWithUsageError, parseFlags, positiveInteger } from "../../command.ts";
 import { codeBlocks } from "../../docs/examples/markdown.ts";
 import { pack } from "../../docs/examples/pack.ts";

@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { delimiter, dirname, join } from "node:path";
-import { root, toolEnvironment } from "../../../scripts/bootstrap.ts";
+import { root, toolEnvironment } from "../../../scripts/bootstrap.mjs";
 import { BUN_VERSION, DENO_VERSION, installNpm, NPM_VERSION } from "../../../scripts/runtimes.ts";
 import { exitWithUsageError, parseFlags } from "../../command.ts";
 import { runProgram, Steps } from "../../docs/examples/steps.ts";

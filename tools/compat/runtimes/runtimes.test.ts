@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { toolEnvironment } from "../../../scripts/bootstrap.ts";
+import { toolEnvironment } from "../../../scripts/bootstrap.mjs";
 import { NODE_VERSIONS } from "../../../scripts/runtimes.ts";
 
 const ROOT = join(import.meta.dirname, "../../..");

@@ -2,7 +2,7 @@
 // input. It registers the reference, produces the value of each version, tries the incompatible version, and consumes
 // the topic. It prints `{ rejectedWith, consumed }`: the HTTP status for the incompatible version, and the values.
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.ts";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { INSTALL_BEFORE } from "../../install-date.ts";
 import { type Run, works } from "../clients/checks.ts";
 

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Admin, type ISocketFactory, Kafka, logLevel } from "kafkajs";
 import type { RunningCluster, RunningKafka, RunningNode } from "../../../apps/server/src/index.ts";
 import type * as Wal from "../../../packages/wal/src/nodejs/index.ts";
-import { run } from "../../../scripts/bootstrap.ts";
+import { run } from "../../../scripts/bootstrap.mjs";
 import { CHRONIK, importServer } from "../../built-server.ts";
 
 assert.equal(process.platform, "win32");

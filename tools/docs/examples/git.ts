@@ -21,8 +21,10 @@ export async function installFromGit({ steps, directory, root }: ExampleContext)
   writeFileSync(join(project, "package.json"), JSON.stringify({ name: "from-git", private: true, type: "module" }));
   // npm 12 rejects git URLs by default. This is the setting that docs/getting-started/install.md gives.
   writeFileSync(join(project, ".npmrc"), "allow-git=root\n");
+  // npm clones into its cache, so this fails if the build runs TypeScript, which Node.js rejects under node_modules.
+  const flags = "--no-audit --no-fund --cache node_modules/.cache/npm";
   const isInstalled = await steps.try(name, () =>
-    runCommand(`npm install --no-audit --no-fund "@chronik/server@git+${pathToFileURL(root)}"`, project),
+    runCommand(`npm install ${flags} "@chronik/server@git+${pathToFileURL(root)}"`, project),
   );
   if (!isInstalled) return;
   await steps.try("git: a node starts and stores a record", async () => {

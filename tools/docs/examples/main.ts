@@ -4,7 +4,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ensureInstalled, root, run } from "../../../scripts/bootstrap.ts";
+import { ensureInstalled, root, run } from "../../../scripts/bootstrap.mjs";
 import { parseFlags } from "../../command.ts";
 import { drillBackup } from "./backup.ts";
 import { checkDeployFiles } from "./deploy.ts";

@@ -1,6 +1,6 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root, toolEnvironment } from "../../../scripts/bootstrap.ts";
+import { root, toolEnvironment } from "../../../scripts/bootstrap.mjs";
 import { command } from "../../release/command.ts";
 import { installingFromNpm } from "../../release/install-source.ts";
 import { runCommand } from "./steps.ts";

@@ -1,7 +1,7 @@
 // Installs each project in `examples/` with npm and runs its `npm test`, then tests each client under its test runner.
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.ts";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { type Block, codeBlocks } from "./markdown.ts";
 import { installExample } from "./pack.ts";
 import { type ExampleContext, runCommand, type Steps } from "./steps.ts";

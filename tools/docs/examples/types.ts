@@ -1,6 +1,6 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.ts";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { runCommand, type Steps } from "./steps.ts";
 
 /** Common combinations of `module` and `moduleResolution`. */

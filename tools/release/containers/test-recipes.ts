@@ -1,7 +1,7 @@
 // Compiles and runs the Testcontainers recipes of the manual.
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.ts";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { inTempDir, parseFlags } from "../../command.ts";
 import { codeBlocks } from "../../docs/examples/markdown.ts";
 import { runCommand, Steps } from "../../docs/examples/steps.ts";

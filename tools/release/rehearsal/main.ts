@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { root } from "../../../scripts/bootstrap.ts";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { installNode, NODE_VERSIONS } from "../../../scripts/runtimes.ts";
 import { command } from "../command.ts";
 import { installingFromNpm } from "../install-source.ts";

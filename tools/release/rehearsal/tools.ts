@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { root } from "../../../scripts/bootstrap.ts";
+import { root } from "../../../scripts/bootstrap.mjs";
 import { INSTALL_BEFORE } from "../../install-date.ts";
 import { command } from "../command.ts";
 

@@ -1,10 +1,11 @@
 // Compiles the .proto files of the packages into static ESM code without reflection, and its declarations. The output
 // is not committed. Installs, builds, checks and tests run this first. It does nothing if the output is current.
+// This is JavaScript for the reason given in prepare.mjs.
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { root } from "./bootstrap.ts";
+import { root } from "./bootstrap.mjs";
 
 /** Generated code looks up its types in a process-wide named root, so each `rootName` must be unique. */
 const TARGETS = [
@@ -22,11 +23,12 @@ const OPTIONS = [
 if (import.meta.main) await setup();
 
 /** Also the global setup of Vitest. */
-export async function setup(): Promise<void> {
+export async function setup() {
   for (const target of TARGETS) await generate(target);
 }
 
-async function generate({ name, rootName, home, output }: (typeof TARGETS)[number]): Promise<void> {
+/** @param {(typeof TARGETS)[number]} target */
+async function generate({ name, rootName, home, output }) {
   const sources = readdirSync(join(root, home, "proto"))
     .filter((file) => file.endsWith(".proto"))
     .sort()

@@ -1,7 +1,7 @@
 // Installs the workspace if, and only if, it differs from the lockfile. Needs only Node.js and npm, so that `npm start`
-// and `npm test` work in a fresh clone.
+// and `npm test` work in a fresh clone. This is JavaScript for the reason given in prepare.mjs.
 import "./require-node.mjs";
-import { type SpawnSyncOptions, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
@@ -14,13 +14,13 @@ const stampFile = join(modules, ".chronik-install");
  * Whether `node_modules` was installed by pnpm. npm and yarn install only the root package's dependencies, not the
  * workspace.
  */
-export function hasWorkspace(): boolean {
-  const has = (name: string) => existsSync(join(modules, name));
+export function hasWorkspace() {
+  const has = (/** @type {string} */ name) => existsSync(join(modules, name));
   return has(".modules.yaml") && !has(".package-lock.json") && !has(".yarn-integrity");
 }
 
 /** Installs the workspace if necessary. Exits with an explanation if that fails. */
-export function ensureInstalled(): void {
+export function ensureInstalled() {
   const wanted = stamp();
   if (hasWorkspace() && existsSync(stampFile) && readFileSync(stampFile, "utf8") === wanted) return;
   const { packageManager } = manifest();
@@ -39,18 +39,24 @@ export function ensureInstalled(): void {
   // A running test may still write there.
   rmSync(join(modules, ".cache/vitest"), { recursive: true, force: true, maxRetries: 5 });
   writeFileSync(stampFile, wanted);
-  // An accidental `npm install` reads this file first; without it, npm fails on pnpm's layout. scripts/prepare.ts then
+  // An accidental `npm install` reads this file first; without it, npm fails on pnpm's layout. scripts/prepare.mjs then
   // restores the workspace.
   writeFileSync(join(root, "package-lock.json"), JSON.stringify({ lockfileVersion: 3, packages: {} }));
 }
 
 /** Generates the code that is not committed, if it is out of date. */
-export function ensureGenerated(): void {
-  run(process.execPath, [join(root, "scripts/generate-protobuf.ts")]);
+export function ensureGenerated() {
+  run(process.execPath, [join(root, "scripts/generate-protobuf.mjs")]);
 }
 
-/** Runs a command with the workspace's tools first on PATH. Exits with its code if it fails. Returns piped output. */
-export function run(command: string, args: readonly string[], options: SpawnSyncOptions = {}): string {
+/**
+ * Runs a command with the workspace's tools first on PATH. Exits with its code if it fails. Returns piped output.
+ *
+ * @param {string} command
+ * @param {readonly string[]} args
+ * @param {import("node:child_process").SpawnSyncOptions} options
+ */
+export function run(command, args, options = {}) {
   const [program, ...first] = process.platform === "win32" ? withoutShim(command) : [command];
   const result = spawnSync(program, [...first, ...args], {
     cwd: root,
@@ -67,8 +73,13 @@ export function run(command: string, args: readonly string[], options: SpawnSync
   return result.stdout;
 }
 
-/** On Windows, the files in `node_modules/.bin` are `.cmd` shims, which only a shell can run. Returns what they run. */
-function withoutShim(command: string): [string, ...string[]] {
+/**
+ * On Windows, the files in `node_modules/.bin` are `.cmd` shims, which only a shell can run. Returns what they run.
+ *
+ * @param {string} command
+ * @returns {[string, ...string[]]}
+ */
+function withoutShim(command) {
   const file = join(modules, command, "package.json");
   if (!existsSync(file)) return [command];
   // Its `bin` is a shell script or a native program.
@@ -77,19 +88,21 @@ function withoutShim(command: string): [string, ...string[]] {
   return [process.execPath, join(modules, command, typeof bin === "string" ? bin : bin[command])];
 }
 
-export function toolEnvironment(): NodeJS.ProcessEnv {
+/** @returns {NodeJS.ProcessEnv} */
+export function toolEnvironment() {
   const bin = join(root, "node_modules", ".bin");
   const PATH = `${bin}${delimiter}${process.env.PATH ?? ""}`;
   // turbo.json makes the version part of every task's hash, so that no result is reused on another version.
   return { TURBO_TELEMETRY_DISABLED: "1", ...process.env, PATH, TOOLS_NODE_VERSION: process.version };
 }
 
-function manifest(): { packageManager: string } {
+/** @returns {{ packageManager: string }} */
+function manifest() {
   return JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 }
 
 /** Hashes all inputs that determine the installation. */
-function stamp(): string {
+function stamp() {
   const hash = createHash("sha256");
   hash.update(manifest().packageManager).update(process.version).update(process.arch);
   const files = ["pnpm-lock.yaml", "pnpm-workspace.yaml", "package.json", "tools/package.json"];

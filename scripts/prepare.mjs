@@ -1,7 +1,10 @@
 // Builds the server when this repository is packed or installed from git, by npm, pnpm or yarn.
+//
+// This file and the scripts that it loads or runs are JavaScript. The package manager clones into its cache, which a
+// project may keep under node_modules, and Node.js does not run TypeScript there.
 import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { ensureGenerated, ensureInstalled, hasWorkspace, root, run } from "./bootstrap.ts";
+import { ensureGenerated, ensureInstalled, hasWorkspace, root, run } from "./bootstrap.mjs";
 
 const modules = join(root, "node_modules");
 const [packageManager] = (process.env.npm_config_user_agent ?? "").split("/");
@@ -27,7 +30,7 @@ if (packageManager === "pnpm" && event === "prepare") {
 }
 
 /** Links the workspace packages if npm or yarn installed only the root package's dependencies. */
-function linkPackages(): void {
+function linkPackages() {
   mkdirSync(join(root, "apps/server/node_modules"), { recursive: true });
   const scope = join(modules, "@chronik");
   mkdirSync(scope, { recursive: true });
