@@ -287,6 +287,12 @@ importers:
       fast-check:
         specifier: 5.0.1
         version: 5.0.1
+      http-proxy-agent:
+        specifier: 9.1.2
+        version: 9.1.2(supports-color@7.2.0)
+      https-proxy-agent:
+        specifier: 9.1.3
+        version: 9.1.3(supports-color@7.2.0)
       jks-js:
         specifier: 1.1.7
         version: 1.1.7
@@ -477,6 +483,12 @@ importers:
       '@smithy/node-http-handler':
         specifier: 4.15.0
         version: 4.15.0
+      http-proxy-agent:
+        specifier: 9.1.2
+        version: 9.1.2(supports-color@7.2.0)
+      https-proxy-agent:
+        specifier: 9.1.3
+        version: 9.1.3(supports-color@7.2.0)
     devDependencies:
       '@chronik/testkit':
         specifier: workspace:^
@@ -2932,6 +2944,10 @@ packages:
     engines: {node: '>=0.4.0'}
     hasBin: true
 
+  agent-base@9.0.2:
+    resolution: {integrity: sha512-v1c2AyHoV07htAdRvjOCb8txRYlt2ZkNZvz9sDe60VfpAhAE4A1suJ6AQvhDZm7iqcLaBy/y3EFLJErdq64rHQ==}
+    engines: {node: '>= 20'}
+
   ajv-draft-04@1.0.0:
     resolution: {integrity: sha512-mv00Te6nmYbRp5DCwclxtt7yV/joXJPGS7nM+97GdxvuttCOfgI3K4U25zboyeX0O+myI8ERluxQe5wljMmVIw==}
     peerDependencies:
@@ -3281,6 +3297,14 @@ packages:
 
   highlight.js@10.7.3:
     resolution: {integrity: sha512-tzcUFauisWKNHaRkN4Wjl/ZA07gENAjFl3J/c480dprkGTg5EQstgaNFqBfUqCq54kZRIEcreTsAgF/m2quD7A==}
+
+  http-proxy-agent@9.1.2:
+    resolution: {integrity: sha512-zG2oAf6U2q0w4H8m/Mo09hUKcKomiyNyLhI/f9TlvoMn7FgPXJVOhtylMkxH1JipG78T1XmMRPc20/N+9sr82A==}
+    engines: {node: '>= 20'}
+
+  https-proxy-agent@9.1.3:
+    resolution: {integrity: sha512-hd1EPsc94IdvZmLbhe3x61syeXQgaxjeNAa2U9ojyzRkfnlZ2GR84H/aWRHd76wIRc2PaOb7KVLFO8bXc6lVQQ==}
+    engines: {node: '>= 20'}
 
   human-id@4.2.2:
     resolution: {integrity: sha512-Z+8unD6em/MJwyrkWQ2M3wygRGI1+MztbutiNwk1DCuEPXOZRWGjtcMPZYP1exY9iNZMhd7ZOSMQSo9WYtiQRw==}
@@ -3775,6 +3799,15 @@ packages:
   protobufjs@8.8.1:
     resolution: {integrity: sha512-d9e9179bjXSJdpJ3+R9fP8hzXsnKLyxTjHLG1dUzje8a27pPyXCe6PrcRtgx2rjoM3IZzHd2vAs+6J/BsO1k7Q==}
     engines: {node: '>=12.0.0'}
+
+  proxy-agent-negotiate@1.1.2:
+    resolution: {integrity: sha512-uAmD4q+rBvCAFtk16nUv7iylu+Ij2jZ6yM8K+6cYc31NPGRqrHDYVcHJnCdUi67UiWc9l19VEyhYJYNNP/FBTw==}
+    engines: {node: '>= 20'}
+    peerDependencies:
+      kerberos: ^2.0.0
+    peerDependenciesMeta:
+      kerberos:
+        optional: true
 
   publint@0.3.25:
     resolution: {integrity: sha512-WMMbn/d7JqRlfXQL/JUI4n5skC8cJ5WVr8/wT5mmiYWkUdENkZr1I5rgs2+dQPVRgoJd+JRYtB46MTsuDylw9g==}
@@ -5865,6 +5898,8 @@ snapshots:
 
   acorn@8.19.2: {}
 
+  agent-base@9.0.2: {}
+
   ajv-draft-04@1.0.0(ajv@8.21.0):
     optionalDependencies:
       ajv: 8.21.0
@@ -6197,6 +6232,24 @@ snapshots:
       function-bind: 1.1.2
 
   highlight.js@10.7.3: {}
+
+  http-proxy-agent@9.1.2(supports-color@7.2.0):
+    dependencies:
+      agent-base: 9.0.2
+      debug: 4.4.3(supports-color@7.2.0)
+      proxy-agent-negotiate: 1.1.2
+    transitivePeerDependencies:
+      - kerberos
+      - supports-color
+
+  https-proxy-agent@9.1.3(supports-color@7.2.0):
+    dependencies:
+      agent-base: 9.0.2
+      debug: 4.4.3(supports-color@7.2.0)
+      proxy-agent-negotiate: 1.1.2
+    transitivePeerDependencies:
+      - kerberos
+      - supports-color
 
   human-id@4.2.2: {}
 
@@ -6679,6 +6732,8 @@ snapshots:
   protobufjs@8.8.1:
     dependencies:
       long: 5.3.2
+
+  proxy-agent-negotiate@1.1.2: {}
 
   publint@0.3.25:
     dependencies:

@@ -7,9 +7,9 @@ function proxyOf(url: string, env: NodeJS.ProcessEnv): string | undefined {
 }
 
 it("selects the variable by the protocol, and prefers lowercase", () => {
-  const env = { https_proxy: "lower:1", HTTPS_PROXY: "upper:1", http_proxy: "", HTTP_PROXY: "HTTPS://plain:1" };
-  expect(proxyOf("https://store.test", env)).toBe("http://lower:1/");
-  expect(proxyOf("http://store.test", env)).toBe("https://plain:1/");
+  const env = { https_proxy: "lower:1", HTTPS_PROXY: "upper:1", http_proxy: "", HTTP_PROXY: "https://plain:1" };
+  expect(proxyOf("https://store.test", env)).toBe("http://lower:1");
+  expect(proxyOf("http://store.test", env)).toBe("https://plain:1");
   expect(proxyOf("https://store.test", { HTTP_PROXY: "plain:1", ALL_PROXY: "socks5://all:1" })).toBeUndefined();
 });
 

@@ -1,8 +1,4 @@
-/**
- * Interprets HTTPS_PROXY, HTTP_PROXY and NO_PROXY. The `proxyEnv` of an agent cannot read them itself: it ignores CIDR
- * ranges and the subdomains of `example.com` in NO_PROXY, sends loopback requests to the proxy, and silently connects
- * directly if the proxy is `host:port` or a SOCKS URL.
- */
+/** Interprets HTTPS_PROXY, HTTP_PROXY and NO_PROXY. */
 import { BlockList, isIP } from "node:net";
 import { failure, PROXY_REJECTED } from "./s3-errors.ts";
 
@@ -35,8 +31,7 @@ export function proxyFor({ protocol, hostname, port }: Target, env: NodeJS.Proce
   if (exceptions.some((entry) => matches(entry, host, port ?? (isTls ? 443 : 80)))) return null;
   const text = env[variable]!.trim();
   const url = text.includes("://") ? text : `http://${text}`;
-  // An agent would ignore a URL whose scheme is not in lowercase.
-  if (isProxyUrl(url)) return { url: new URL(url).href, variable };
+  if (isProxyUrl(url)) return { url, variable };
   throw failure(
     `${variable} must be http://host:port or https://host:port; percent-encode a user name and password in it`,
     PROXY_REJECTED,

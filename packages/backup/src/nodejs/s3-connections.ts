@@ -1,6 +1,7 @@
-import { type AgentOptions, Agent as HttpAgent } from "node:http";
-import { Agent as HttpsAgent } from "node:https";
+import type { AgentOptions } from "node:http";
 import { NodeHttpHandler } from "@smithy/node-http-handler";
+import { HttpProxyAgent } from "http-proxy-agent";
+import { HttpsProxyAgent } from "https-proxy-agent";
 import { type ProxySetting, proxyFor } from "./proxy-variables.ts";
 import { failure, PROXY_REJECTED, type SdkError } from "./s3-errors.ts";
 
@@ -17,11 +18,10 @@ const POOL = {
   timeout: 15_000,
 } satisfies AgentOptions;
 
+const HTTP_OK = 200;
 const HTTP_PROXY_DENIALS = [401, 403, 407];
 
 type Handle = NodeHttpHandler["handle"];
-/** Has the status with which the proxy has rejected CONNECT, if it has. */
-type TunnelError = SdkError & { readonly statusCode?: number };
 
 /** Sends each request directly or through a proxy. It decides per request, because STS is on another host than S3. */
 export class RoutingHandler extends NodeHttpHandler {
@@ -34,42 +34,60 @@ export class RoutingHandler extends NodeHttpHandler {
   override async handle(...[request, options]: Parameters<Handle>): ReturnType<Handle> {
     const proxy = proxyFor(request, process.env);
     if (proxy === null) return super.handle(request, options);
-    const handler = this.#proxied.getOrInsertComputed(proxy.variable, () => handlerThrough(proxy));
-    try {
-      return await handler.handle(request, options);
-    } catch (error) {
-      throw options?.abortSignal?.aborted ? error : proxyFailure(error as TunnelError, proxy, request.hostname);
+    let handler = this.#proxied.get(proxy.variable);
+    if (handler === undefined) {
+      handler = new NodeHttpHandler({ httpAgent: new ForwardingAgent(proxy), httpsAgent: new TunnelingAgent(proxy) });
+      this.#proxied.set(proxy.variable, handler);
     }
+    return handler.handle(request, options);
   }
 }
 
-function handlerThrough({ url }: ProxySetting): NodeHttpHandler {
-  const options = { ...POOL, proxyEnv: { HTTP_PROXY: url, HTTPS_PROXY: url } };
-  return new NodeHttpHandler({ httpAgent: new HttpAgent(options), httpsAgent: new TunnelingAgent(options) });
+class ForwardingAgent extends HttpProxyAgent<string> {
+  readonly #variable: string;
+
+  constructor({ url, variable }: ProxySetting) {
+    super(url, POOL);
+    this.#variable = variable;
+  }
+
+  override connect(...args: Parameters<HttpProxyAgent<string>["connect"]>) {
+    return super.connect(...args).catch((error: SdkError) => Promise.reject(unreachable(this.#variable, error)));
+  }
 }
 
-/** Closes the connection if the proxy rejects CONNECT. The base class would leave it open. */
-class TunnelingAgent extends HttpsAgent {
-  override createConnection(...[options, done]: Parameters<HttpsAgent["createConnection"]>) {
-    return super.createConnection(options, (error, socket) => {
-      if (error) socket.destroy();
-      done?.(error, socket);
+class TunnelingAgent extends HttpsProxyAgent<string> {
+  readonly #variable: string;
+
+  constructor({ url, variable }: ProxySetting) {
+    super(url, POOL);
+    this.#variable = variable;
+  }
+
+  /** The base class guesses this from the call stack, and would return each tunnel to the pool of plain connections. */
+  override isSecureEndpoint(): boolean {
+    return true;
+  }
+
+  /** Throws if the proxy rejects the tunnel. The base class would pass that response off as the server's. */
+  override async connect(...[request, options]: Parameters<HttpsProxyAgent<string>["connect"]>) {
+    let status = HTTP_OK;
+    request.once("proxyConnect", ({ statusCode }: { statusCode: number }) => {
+      status = statusCode;
     });
+    const socket = await super
+      .connect(request, options)
+      .catch((error: SdkError) => Promise.reject(unreachable(this.#variable, error)));
+    if (status === HTTP_OK) return socket;
+    socket.destroy();
+    const problem = `the proxy in ${this.#variable} responded with HTTP ${status} to a request for ${options.host}`;
+    throw HTTP_PROXY_DENIALS.includes(status)
+      ? failure(`${problem}; check the proxy's credentials and rules, or add the host to NO_PROXY`, PROXY_REJECTED)
+      : failure(problem, "ECONNREFUSED");
   }
 }
 
-/** Keeps only the codes of the error, because its text may repeat a part of the proxy's URL or response. */
-function proxyFailure({ code, statusCode }: TunnelError, { variable }: ProxySetting, host: string): SdkError {
-  if (!statusCode) {
-    // The SDK retries a refused connection, but does not know the code of a tunnel that was closed or has timed out.
-    const isUnanswered = code === undefined || code === "ERR_PROXY_TUNNEL";
-    const problem = `cannot reach ${host} through the proxy in ${variable}`;
-    return isUnanswered
-      ? failure(`${problem} (no valid response)`, "ECONNREFUSED")
-      : failure(`${problem} (${code})`, code);
-  }
-  const problem = `the proxy in ${variable} responded with HTTP ${statusCode} to a request for ${host}`;
-  return HTTP_PROXY_DENIALS.includes(statusCode)
-    ? failure(`${problem}; check the proxy's credentials and rules, or add the host to NO_PROXY`, PROXY_REJECTED)
-    : failure(problem, "ECONNREFUSED");
+/** Keeps only the code of the error, because its text may repeat a part of the proxy's URL or response. */
+function unreachable(variable: string, { code }: SdkError): SdkError {
+  return failure(`cannot connect to the proxy in ${variable} (${code ?? "no valid response"})`, code ?? "ECONNREFUSED");
 }
