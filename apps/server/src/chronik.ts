@@ -1,4 +1,11 @@
+import { requireNode } from "@chronik/common";
 import { createProgram } from "./commands/program.ts";
 import { readVersion } from "./version.ts";
 
+try {
+  requireNode();
+} catch (error) {
+  console.error(`chronik: ${(error as Error).message}`);
+  process.exit(1);
+}
 await createProgram(readVersion()).parseAsync();

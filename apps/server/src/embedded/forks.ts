@@ -54,7 +54,8 @@ export async function withLifetime<Result>(
   try {
     return await start(lifetime);
   } catch (error) {
-    await lifetime.disposeAsync().catch(() => {});
+    // The caller needs the cause of the failed start, so a second error must not replace it.
+    await lifetime.disposeAsync().catch((second: Error) => process.emitWarning(second));
     throw error;
   }
 }
