@@ -48,7 +48,8 @@ it("decodes the given encoding", async () => {
 
 it.each([
   [Buffer.from("a\ncaf\xe9\nc\n", "latin1"), /^line 2 is not valid UTF-8; .*--encoding windows-1252/],
-  [Buffer.from("a\n\0b\nc\n"), /^line 2 contains NUL bytes, .*--encoding utf-16le/],
+  [Buffer.from("a\n\0b\nc\n"), /^line 2 contains NUL bytes, .*save it as UTF-8/],
+  [Buffer.concat([utf16("\ufeffa\n"), Buffer.from("order-2\n")]), /^line 2 or a later one is not valid UTF-16LE/],
   [utf16("\ufeffa\nb").subarray(0, -1), /^line 2 or a later one is not valid UTF-16LE/],
 ])("returns the lines before invalid text, and then its cause (%#)", async (bytes, message) => {
   expect(await linesOf([bytes])).toEqual(["1:a", expect.stringMatching(message)]);

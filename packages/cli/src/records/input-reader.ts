@@ -3,7 +3,7 @@ import { BadInput, systemErrorCode, UsageError } from "@chronik/common";
 import { unescapeBytes } from "./escapes.ts";
 import { normalizeLineEndings } from "./line-endings.ts";
 import { type Line, NEWLINE, splitLines } from "./lines.ts";
-import { toUtf8 } from "./to-utf8.ts";
+import { INVALID_DATA, toUtf8 } from "./to-utf8.ts";
 
 export interface InputFlags {
   readonly delimiter?: string;
@@ -55,7 +55,7 @@ export class InputReader {
         lastNumber = lines.at(-1)?.number ?? lastNumber;
       }
     } catch (error) {
-      if (systemErrorCode(error) !== "ERR_ENCODING_INVALID_ENCODED_DATA") throw error;
+      if (systemErrorCode(error) !== INVALID_DATA) throw error;
       // The decoder rejects a whole chunk, and does not report the position.
       throw new BadInput(
         `line ${lastNumber + 1} or a later one is not valid ${encoding.toUpperCase()}, so the input is truncated or ` +
@@ -94,9 +94,9 @@ function encodingNamed(label: string): string {
 }
 
 function notText({ bytes, number }: Line): BadInput {
-  const [cause, likely] = bytes.includes(0)
-    ? ["contains NUL bytes, so the input is binary, UTF-32, or UTF-16 without a byte order mark", "utf-16le"]
-    : ["is not valid UTF-8", "windows-1252"];
-  const advice = `specify the encoding, such as --encoding ${likely}, or keep the bytes with --encoding binary`;
+  const [cause, remedy] = bytes.includes(0)
+    ? ["contains NUL bytes, so the input is binary, UTF-32, or UTF-16 without a byte order mark", "save it as UTF-8"]
+    : ["is not valid UTF-8", "specify the encoding, such as --encoding windows-1252"];
+  const advice = `${remedy}, or keep the bytes with --encoding binary`;
   return new BadInput(`line ${number} ${cause}; ${advice}`);
 }

@@ -1,4 +1,4 @@
-import { markedEncoding } from "@chronik/common";
+import { endsInAppendedLine, markedEncoding } from "@chronik/common/text";
 
 export interface Utf8Text {
   /** Name of the input's encoding. */
@@ -9,6 +9,10 @@ export interface Utf8Text {
 
 /** Length of the longest byte order mark, that of UTF-8. */
 const MARK_BYTES = 3;
+/** More than `endsInAppendedLine` examines. */
+const END_BYTES = 16;
+/** The code of the errors of `TextDecoder`. */
+export const INVALID_DATA = "ERR_ENCODING_INVALID_ENCODED_DATA";
 
 /** Converts a stream from the encoding of its byte order mark, which is removed, or from `unmarked` if it has none. */
 export async function toUtf8(input: AsyncIterable<Buffer>, unmarked: string): Promise<Utf8Text> {
@@ -31,6 +35,12 @@ export async function toUtf8(input: AsyncIterable<Buffer>, unmarked: string): Pr
 
 async function* transcode(chunks: AsyncIterable<Buffer>, encoding: string): AsyncGenerator<Buffer> {
   const decoder = new TextDecoder(encoding, { fatal: true });
-  for await (const chunk of chunks) yield Buffer.from(decoder.decode(chunk, { stream: true }));
+  let end = Buffer.alloc(0);
+  for await (const chunk of chunks) {
+    end = Buffer.concat([end.subarray(-END_BYTES), chunk.subarray(-END_BYTES)]);
+    yield Buffer.from(decoder.decode(chunk, { stream: true }));
+  }
+  // The appended text has no line break in UTF-16, so no part of it has been produced yet.
+  if (endsInAppendedLine(encoding, end)) throw Object.assign(new TypeError("mixed encodings"), { code: INVALID_DATA });
   yield Buffer.from(decoder.decode());
 }

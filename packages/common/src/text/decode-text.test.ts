@@ -21,6 +21,7 @@ it.each([
   ["half a surrogate pair", utf16("\ufeffab\r\n\ud83d\r\n").swap16(), "is not valid UTF-16BE in line 2"],
   ["UTF-32LE", utf32("\ufeffab"), "zero bytes in line 1"],
   ["UTF-32BE", utf32("\ufeffab").swap32(), "zero bytes in line 1"],
+  ["UTF-8 appended to UTF-16", Buffer.concat([utf16("\ufeff# a"), latin1("node.id=1\n")]), "last line has another"],
   ["UTF-16 appended to UTF-8", Buffer.concat([latin1("node.id=1\n"), utf16("b=2")]), "zero bytes in line 2"],
   ["UTF-16 without a mark", utf16("a=1"), "zero bytes in line 1"],
   ["a single zero byte", latin1("a\0bcdefg"), "zero bytes in line 1"],

@@ -20,6 +20,14 @@ export function markedEncoding(bytes: Buffer): string | undefined {
   return undefined;
 }
 
+/**
+ * Whether UTF-16LE ends in a line of single bytes, which a decoder accepts as CJK characters. PowerShell's `>` writes
+ * UTF-16LE, and other programs append to such a file. Real text does not end in five ASCII bytes and a line feed byte.
+ */
+export function endsInAppendedLine(encoding: string, bytes: Buffer): boolean {
+  return encoding === "utf-16le" && /[ -~\r\n]{5}\n$/.test(bytes.subarray(-6).toString("latin1"));
+}
+
 /** Decodes UTF-8, or UTF-16 with a byte order mark. Removes the mark, and keeps the line endings. */
 export function decodeText(bytes: Buffer, { allowLatin1 = false }: DecodeOptions = {}): DecodedText {
   const marked = markedEncoding(bytes);
@@ -28,6 +36,9 @@ export function decodeText(bytes: Buffer, { allowLatin1 = false }: DecodeOptions
   if (text.includes("\0")) {
     const cause = "so it is binary, UTF-32, or UTF-16 without a byte order mark";
     return { problem: `contains zero bytes in line ${lineOf(text, "\0")}, ${cause}; save it as UTF-8` };
+  }
+  if (endsInAppendedLine(encoding, bytes)) {
+    return { problem: "begins as UTF-16LE, but its last line has another encoding; save it as UTF-8" };
   }
   try {
     return { text: new TextDecoder(encoding, { fatal: true }).decode(bytes), encoding };

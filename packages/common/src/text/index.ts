@@ -1,4 +1,11 @@
 /** The reader for every text file that a user supplies. `docs/reference/text-files.md` has the rules. */
 
-export { decodeText, latin1Problem, markedEncoding, misreadSecretWarning, withLineFeeds } from "./decode-text.ts";
+export {
+  decodeText,
+  endsInAppendedLine,
+  latin1Problem,
+  markedEncoding,
+  misreadSecretWarning,
+  withLineFeeds,
+} from "./decode-text.ts";
 export { readTextFile, textOfFile } from "./text-file.ts";

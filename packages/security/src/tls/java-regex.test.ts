@@ -56,4 +56,9 @@ describe("a principal rule", () => {
     expect(parsePrincipalRules("RULE:(?i)CN=kafka/admin/,RULE:CN=(.*)/$1/,DEFAULT")(name)).toBeUndefined();
     expect(parsePrincipalRules("DEFAULT")(name)).toBe(name);
   });
+
+  it("gives no user to a name with a combining mark only if a rule has a word boundary", () => {
+    expect(parsePrincipalRules("RULE:^CN=admin\\b.*/admin/,DEFAULT")("CN=admin\u0301")).toBeUndefined();
+    expect(parsePrincipalRules("RULE:CN=(.*)/$1/")("CN=admin\u0301")).toBe("admin\u0301");
+  });
 });

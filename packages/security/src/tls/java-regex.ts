@@ -28,9 +28,10 @@ export function compileJavaRegex(pattern: string): RE2JS {
   }
 }
 
-/** Returns whether every pattern that {@link compileJavaRegex} accepts has the same result for this text as in Java. */
-export function isMatchedAsInJava(text: string): boolean {
-  return !DIFFERENT_IN_TEXT.test(text);
+/** Returns whether patterns that {@link compileJavaRegex} accepts have the same result for this text as in Java. */
+export function isMatchedAsInJava(text: string, patterns: string): boolean {
+  // Java counts a combining mark as part of a word.
+  return !DIFFERENT_IN_TEXT.test(text) && !(/\p{M}/u.test(text) && /\\[bB]/.test(patterns));
 }
 
 function rejectDifferences(pattern: string): void {

@@ -20,7 +20,7 @@ export function parsePrincipalRules(text: string): PrincipalRules {
   return (name) => {
     for (const rule of rules) {
       // Skipping the rule instead could let a later one grant an identity that Kafka would not.
-      if (rule !== keepName && !isMatchedAsInJava(name)) return undefined;
+      if (rule !== keepName && !isMatchedAsInJava(name, text)) return undefined;
       const user = rule(name);
       if (user !== undefined) return user;
     }
