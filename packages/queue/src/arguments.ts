@@ -21,12 +21,12 @@ export function checkNoMoreArguments(call: string, extra: readonly unknown[]): v
 }
 
 /**
- * Returns whether `close` must force. As a listener, it receives a signal's name, an event or an error, none of which
- * does. A value that the caller may have meant as `true` is rejected.
+ * Returns whether `close` must force. As a listener, it receives a signal's name, an exit code, an event or an error,
+ * none of which does. A value that the caller may have meant as `true` is rejected.
  */
 export function checkForce(force: unknown): boolean {
   if (!isRecord(force)) {
-    if (force === 1 || force === "true") throw invalid("the argument of close(force)", "true or false", force);
+    if (force === "true") throw invalid("the argument of close(force)", "true or false", force);
     return force === true;
   }
   const { force: value = false } = force as { force?: unknown };

@@ -20,8 +20,6 @@ export interface JobRecord extends SentRecord {
   readonly jobId?: string | undefined;
   /** The option or method for which the schedule topic must exist, if any. */
   readonly schedulingFeature: string | null;
-  /** Whether `scheduledId` is a deduplication id. The broker then chooses the id of the job. */
-  readonly isDeduplicated?: true;
   /** Whether the job replaces a delayed holder of its deduplication id. */
   readonly isReplacing?: boolean;
   /** Set if the job keeps its outcome. */
@@ -84,7 +82,7 @@ function toJobRecord({ key, headers, bytes }: Content, options: JobOptions, dedu
     if (jobId !== undefined) throw new TypeError("pass either jobId or deduplication, not both");
     const { id: scheduledId, headers: own } = parseDeduplication(deduplication);
     headers.push(due ?? header(SCHEDULE_HEADERS.delayMs, 0), ...own, REPORT_IGNORED);
-    const kind = { isDeduplicated: true, isReplacing: deduplication.replace === true } as const;
+    const kind = { isReplacing: deduplication.replace === true } as const;
     return { key, value: bytes, headers, scheduledId, schedulingFeature: "deduplication", ...kind };
   }
   if (jobId === undefined && (due === null || delay === 0)) {
@@ -131,7 +129,7 @@ export function freeingRecord(id: string | number): JobRecord {
   const { dedupId, cancel } = SCHEDULE_HEADERS;
   const headers = [header(dedupId, scheduledId), header(cancel, "true"), REPORT_IGNORED];
   const schedulingFeature = "removeDeduplicationKey()";
-  return { key: null, value: null, headers, scheduledId, schedulingFeature, isDeduplicated: true };
+  return { key: null, value: null, headers, scheduledId, schedulingFeature };
 }
 
 /** Returns the approximate memory that a record uses while it waits for the cluster. */

@@ -19,6 +19,7 @@ import {
 import { afterEach, describe, expect, it } from "vitest";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { Cluster } from "../cluster.ts";
+import { withRetries } from "../index.ts";
 import { plain } from "../sasl/plain.ts";
 
 const pem = (name: string) => readFileSync(`${STORES}${name}`, "utf8");
@@ -171,6 +172,20 @@ describe("a SASL client", () => {
     expect(await ask(await listen(createServer(closing)), {})).toMatch(
       /broker at \S+ \(it closed the connection: if it requires authentication, set security.protocol to SASL_PLAINTEXT/,
     );
+  });
+
+  it("retries on a new connection after a response to no request", async () => {
+    let connections = 0;
+    const server = createServer((socket) => {
+      kafka()(socket);
+      if (connections++ > 0) return;
+      const stray = Buffer.from("000000047fffffff", "hex");
+      socket.once("data", () => socket.removeAllListeners("data").on("data", () => socket.write(stray)));
+    });
+    const cluster = new Cluster([{ host: "localhost", port: await listen(server) }], PLAINTEXT);
+    await withRetries(() => cluster.describe([]));
+    expect(connections).toBe(2);
+    cluster.close();
   });
 
   it("reconnects before its session expires", async () => {

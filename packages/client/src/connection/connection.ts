@@ -201,7 +201,9 @@ export class Connection {
       this.#pipeline.receive(bytes);
     } catch (error) {
       const message = `${this.#address} sent an invalid Kafka response: ${(error as Error).message}`;
-      this.fail(new ForeignServerError("REFUSED", message, { cause: error }));
+      // A server that has completed the handshake speaks Kafka, so a new connection may work.
+      if (this.#hasBegun) this.fail(new ClientError("UNREACHABLE", message, { cause: error }));
+      else this.fail(new ForeignServerError("REFUSED", message, { cause: error }));
     }
   }
 

@@ -24,7 +24,6 @@ test("budget flags override the bounds of the scopes", () => {
 
 test("parses --bugs and --help", () => {
   expect(parseModelFlags(["--bugs", "--only", "KIP"])).toMatchObject({ mode: "bugs", only: "KIP" });
-  expect(parseModelFlags(["--bugs", "--only", "KIP"])).toMatchObject({ mode: "bugs", only: "KIP" });
   expect(parseModelFlags(["--help"]).mode).toBe("help");
 });
 
