@@ -36,7 +36,7 @@ export { SUPERSEDED } from "./config/superseded-config.ts";
 export { isTopicConfigName, NODE_SYNONYMS, TOPIC_CONFIGS } from "./config/topic-configs.ts";
 export { type PlanInput, type PlannedNode, type PlannedPartition, planMoves } from "./controller/balance/plan-moves.ts";
 export { ManagedUsersPlanner } from "./controller/duties/managed-users.ts";
-export { findEarlierReleases, howToMigrate, needsMigration } from "./controller/quorum/earlier-release.ts";
+export { findEarlierReleases, HOW_TO_MIGRATE, needsMigration } from "./controller/quorum/earlier-release.ts";
 export { connectionIncarnation } from "./controller/quorum/incarnation.ts";
 export { MEMORY_FILE } from "./controller/raft/node-memory.ts";
 export { command, createFinding, type Finding, topicArgument } from "./finding.ts";

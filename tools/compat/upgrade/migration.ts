@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { during, expectSame, WAIT_MS_MAX } from "./expect.ts";
 import { finalize, startNode, stopCleanly, type Trial, withReleaseCluster } from "./release-cluster.ts";
 
-const REJECTION = /an earlier version of Chronik is running at .* a rolling upgrade needs level \d+\. Either/;
+const REJECTION = /an earlier version is running at .* a rolling upgrade needs feature level \d+\. Either/;
 /** The files with which a process claims a data directory. */
 const CLAIMS = /^(\.lock|owner)/;
 

@@ -1,12 +1,12 @@
-import type { PeerNetwork } from "@chronik/broker";
 import {
   findEarlierReleases,
-  howToMigrate,
+  HOW_TO_MIGRATE,
   type MetadataImage,
   needsMigration,
   storedImage,
 } from "@chronik/broker/internal";
 import { type Address, formatAddress, ServerError } from "@chronik/common";
+import type { TcpPeerNetwork } from "@chronik/transport-tcp";
 import type { Disk } from "@chronik/wal";
 import type { Opened } from "./assembly.ts";
 
@@ -19,7 +19,7 @@ import type { Opened } from "./assembly.ts";
 export async function rejectRollingUpgrade(
   { config, directory }: Opened,
   disk: Disk,
-  network: Pick<PeerNetwork, "ask">,
+  network: Pick<TcpPeerNetwork, "ask" | "distrust">,
   signal: AbortSignal,
 ): Promise<void> {
   const image = directory.isNew ? null : readImage(disk, directory.path);
@@ -37,9 +37,12 @@ export async function rejectRollingUpgrade(
   signal.addEventListener("abort", () => resolve([]), { once: true });
   findEarlierReleases(network, self, [...peers.values()], resolve);
   const found = await promise;
-  if (found.length === 0) return;
-  const running = `an earlier version of Chronik is running at ${found.map(formatAddress).join(", ")}`;
-  throw new ServerError("FOLDER_NOT_USABLE", `${running}; ${howToMigrate(image)}. This node's data is unchanged`);
+  // A node of an earlier release may lack the secret that this one has.
+  const evidence =
+    found.length > 0 ? `an earlier version is running at ${found.map(formatAddress).join(", ")}` : network.distrust;
+  if (evidence === null) return;
+  const state = `this node's metadata is at feature level ${image.featureLevel}, and its logs are unchanged`;
+  throw new ServerError("FOLDER_NOT_USABLE", `${evidence}; ${state}; ${HOW_TO_MIGRATE}`);
 }
 
 /** Returns null if the metadata is unreadable: recovery reports why. */

@@ -6,6 +6,7 @@ import { AGREED_CONFIGS } from "./agreed-configs.ts";
 import type { ConfigDefinition } from "./config-definition.ts";
 import { describeTopicConfigs } from "./describe-configs.ts";
 import { foreignNodeConfig } from "./foreign-node-configs.ts";
+import { GROUP_CONFIGS } from "./group-configs.ts";
 import { isNodeConfigName, NODE_CONFIG_SYNONYMS, NODE_CONFIGS } from "./node-configs.ts";
 import { KAFKA_NODE_CONFIGS, KAFKA_TOPIC_CONFIGS } from "./testing/kafka-configs.ts";
 import { NODE_SYNONYMS, TOPIC_CONFIGS, type TopicConfigName } from "./topic-configs.ts";
@@ -52,9 +53,11 @@ it("a topic configuration with a node-wide default has a member, through which t
 });
 
 // Nodes that support these levels have been released, and reject any further name. A new setting needs a new level.
-it("the level of the previous release gains no topic configuration", () => {
+it("the level of the previous release gains no topic or group configuration", () => {
   const levels = Object.entries(TOPIC_CONFIGS).map(([name, { default: value }]) => levelOfConfig(name, value));
   expect(levels.filter((level) => level <= LEVELS.oldest)).toHaveLength(49);
+  // Group configurations have no `level`, so a new one needs its own check of the feature level.
+  expect(Object.keys(GROUP_CONFIGS)).toHaveLength(33);
 });
 
 it("no node configuration is also listed as foreign", () => {

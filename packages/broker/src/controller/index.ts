@@ -5,6 +5,7 @@ export { finalizeOnUse } from "./handlers/finalize-on-use.ts";
 export type { ReplicaCondition, ReplicaConditionSource } from "./handlers/reassignments/ports.ts";
 export type { ClusterServices } from "./handlers/services.ts";
 export { directoryOf } from "./quorum/directory-of.ts";
+export { HOW_TO_MIGRATE } from "./quorum/earlier-release.ts";
 export { connectionIncarnation } from "./quorum/incarnation.ts";
 export { PeerConnections } from "./quorum/peer-connections.ts";
 export { Quorum } from "./quorum/quorum.ts";

@@ -26,6 +26,7 @@ import {
   encodeProposal,
   encodeSnapshot,
   isHeld,
+  LEVELS,
   lastStoredImage,
   raftIdOf,
   withPrecautionaryHold,
@@ -138,7 +139,8 @@ export function recoverQuorum(
   const snapshot = { index, term, configuration, data: encodeSnapshot({ image: advanced, appliedRequests: [] }) };
   const entries = roleChangesOf(image, report).map((command, at): Entry => {
     const requestId = { proposer: nodeId, incarnation, sequence: at + 1 };
-    const data = encodeProposal({ requestId, basisIndex: index, command });
+    // Every release has this command, and the one that wrote the log must still be able to open it.
+    const data = encodeProposal({ requestId, basisIndex: index, command }, Math.min(image.featureLevel, LEVELS.oldest));
     return { index: index + 1 + at, term, kind: "command", data };
   });
   const log = openRaftLog({ disk, directory: `${dataDir}/raft`, defer, timers, onFailure: () => {} });

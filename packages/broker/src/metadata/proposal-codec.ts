@@ -37,9 +37,11 @@ export const PROPOSAL_BYTES_MAX = 1_048_576;
 /**
  * Throws {@link MetadataError} `METADATA_UNENCODABLE` for anything that {@link decodeProposal} would reject: an
  * undecodable entry stops every node, so it must never enter the log.
+ *
+ * @param featureLevel The lowest level at which a release may read the entry.
  */
-export function encodeProposal(proposal: Proposal): Uint8Array {
-  const bytes = encode(proposal);
+export function encodeProposal(proposal: Proposal, featureLevel: number = levelOf(proposal.command)): Uint8Array {
+  const bytes = encode(proposal, featureLevel);
   if (bytes.length > PROPOSAL_BYTES_MAX) {
     const message =
       `the change (${proposal.command.kind}) takes ${bytes.length} bytes, but the maximum is ${PROPOSAL_BYTES_MAX}; ` +
@@ -54,9 +56,9 @@ export function encodeProposal(proposal: Proposal): Uint8Array {
   return bytes;
 }
 
-function encode({ requestId, basisIndex, command }: Proposal): Uint8Array {
+function encode({ requestId, basisIndex, command }: Proposal, featureLevel: number): Uint8Array {
   return wire.Proposal.encode({
-    featureLevel: levelOf(command),
+    featureLevel,
     proposer: writeNodeId(requestId.proposer),
     incarnation: requestId.incarnation,
     sequence: uint64(requestId.sequence, "sequence"),

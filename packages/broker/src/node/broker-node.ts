@@ -4,10 +4,23 @@ import type { Scope } from "@chronik/wal/internal";
 import type { BackupHost, BackupService, TierReader } from "../backup/index.ts";
 import { checkBoolean, checkBytes, checkFunction, checkObject, omissible, withoutNulls } from "../checks.ts";
 import { type BrokerOptions, normalizedOptions } from "../config/index.ts";
-import { type DiskStall, formsMajority, PeerConnections, type StopVerdict } from "../controller/index.ts";
+import {
+  type DiskStall,
+  formsMajority,
+  HOW_TO_MIGRATE,
+  PeerConnections,
+  type StopVerdict,
+} from "../controller/index.ts";
 import { BrokerError, type BrokerErrorCode, ForgottenError } from "../errors.ts";
 import type { Endpoint } from "../metadata/index.ts";
-import { credentialsOf, credentialVersion, mayFollowRecovery, NO_NODE, PREVIOUS_RELEASE } from "../metadata/index.ts";
+import {
+  credentialsOf,
+  credentialVersion,
+  LEVELS,
+  mayFollowRecovery,
+  NO_NODE,
+  PREVIOUS_RELEASE,
+} from "../metadata/index.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent, PeerRefusalEvent } from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
@@ -28,7 +41,6 @@ const READ_RETRY_MS = 100;
 /** How long a stopping node waits for the Raft leadership transfer. */
 const TRANSFER_TIMEOUT_MS = 1000;
 const TRANSFER_POLL_MS = 10;
-const TOO_OLD = `a node runs a version before ${PREVIOUS_RELEASE}, and is ignored; start it with this version`;
 const NO_QUORUM = "this node is not connected to a majority of the voters";
 
 /** The argument of the {@link BrokerNode} constructor. */
@@ -230,7 +242,7 @@ export class BrokerNode {
     // A restarted process may have a shorter log than it acknowledged, so the leader must probe it.
     if (event.state === "up" && event.direction === "incoming") {
       this.#opened.log.loop.reportUnreachable(event.node);
-      if (this.#connections.isTooOld(event.node)) this.#ports.logger.warn(TOO_OLD, { node: event.node });
+      if (this.#connections.isTooOld(event.node)) this.#warnOfOldNode(event.node);
     }
     if (this.#connections.isConnected(event.node)) return this.#opened.voting.quorum.onPeerConnected();
     this.#opened.elections.ticker.wake();
@@ -239,6 +251,12 @@ export class BrokerNode {
     if (this.#hasMajority()) return;
     this.#abandonLastPoint?.(NO_QUORUM);
     this.#abandonLeaving?.();
+  }
+
+  #warnOfOldNode(node: number): void {
+    const isMigrated = this.#open().log.metadata.image.featureLevel >= LEVELS.oldest;
+    const remedy = isMigrated ? "start it with this version" : HOW_TO_MIGRATE;
+    this.#ports.logger.warn(`a node runs a version before ${PREVIOUS_RELEASE}, and is ignored; ${remedy}`, { node });
   }
 
   /** Reports a rejected handshake, from which a node that has lost its disk and its former peers find each other. */

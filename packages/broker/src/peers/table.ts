@@ -8,7 +8,7 @@ import { LEVELS } from "../metadata/index.ts";
 import type { PeerMessage } from "./messages.ts";
 
 type Row = {
-  /** The first byte of the request. Never change or reuse one: nodes of other versions depend on it. */
+  /** The first byte of the request. Never change one, and never reuse one that is missing, such as 4. */
   readonly kind: number;
   /** The request is not sent below this feature level. Omitted if the previous release handles it. */
   readonly level?: (typeof LEVELS)[keyof typeof LEVELS];

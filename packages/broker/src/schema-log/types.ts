@@ -16,8 +16,7 @@ export interface SchemaLogPage {
   /** The end of the committed records. It covers every append that was acknowledged before the read began. */
   readonly endOffset: number;
   /**
-   * The highest id that was recorded for this log or an earlier one. Can be absent until an upgrade of the cluster is
-   * finalized.
+   * The highest id that was recorded for this log or an earlier one.
    */
   readonly highestId?: number;
 }

@@ -11,7 +11,7 @@ export interface AcknowledgeLossFlags extends CommandFlags, ConfirmFlags {
   readonly all?: true;
 }
 
-/** `chronik partitions acknowledge-loss`. It changes no record, so it asks only if it would prevent a rollback. */
+/** `chronik partitions acknowledge-loss`. It changes no record, so it asks for no confirmation. */
 export async function acknowledgeLoss(
   topic: string | undefined,
   numbers: readonly number[],

@@ -2,8 +2,10 @@
  * Clusters whose metadata is from before the previous release. The old release is this code with lower levels; the
  * upgrade lane does the same with the real releases.
  */
+import { recoverQuorum, storedNodes } from "@chronik/broker/recovery";
 import { errorCodes, incrementalAlterConfigs } from "@chronik/kafka-protocol";
 import { SMALL_STORAGE } from "@chronik/simulator/internal";
+import { SeededRandom, SimScheduler } from "@chronik/wal/testing";
 import { expect, it, vi } from "vitest";
 import * as levels from "../../../broker/src/metadata/feature-level.ts";
 import { OLD_LEVELS } from "../../../broker/src/metadata/testing/old-levels.ts";
@@ -70,7 +72,7 @@ it("a node of the old release does not count toward that majority", () => {
   asRelease(OLD_LEVELS.queues, () => start(3));
   world.queue.runFor(30_000);
   expect([cluster.readyNodes, levelOf(1)]).toEqual([[], OLD_LEVELS.queues]);
-  expect(JSON.stringify(world.trace.lines())).toContain("is ignored; start it with this version");
+  expect(JSON.stringify(world.trace.lines())).toContain("is ignored; a rolling upgrade needs");
   start(2);
   expectServing(1, 2);
   expect(cluster.readyNodes).toEqual([1, 2]);
@@ -88,6 +90,21 @@ it.each([1, 2, 3, 4, 5, 6])("the migration survives a crash of any node (seed %i
   start(crashing);
   expectServing(1, 2, 3);
   expect(client.consume("t")).toEqual(["a"]);
+});
+
+it("a quorum recovery leaves old metadata readable for its release, and the survivor migrates it", () => {
+  const { cluster, start, expectServing } = oldCluster();
+  const scheduler = new SimScheduler(new SeededRandom(1));
+  const disk = cluster.machine(1).disk.fork(scheduler);
+  const { defer, timers } = scheduler;
+  const done = vi.fn();
+  recoverQuorum({ disk, dataDir: "/data", nodeId: 1, incarnation: "f".repeat(32), defer, timers }, done);
+  scheduler.drain();
+  expect(done).toHaveBeenCalledWith(null);
+  asRelease(OLD_LEVELS.queues, () => expect(storedNodes(disk, "/data").toSorted()).toEqual([1, 2, 3]));
+  cluster.machine(1).rollBackTo({ disk });
+  start(1);
+  expectServing(1);
 });
 
 it("a new cluster starts at the highest level", () => {

@@ -5,7 +5,7 @@ import { upgradeWarnings } from "./upgrade-warnings.ts";
 
 function warningsAt(featureLevel: number, ...overrides: string[]): string[] {
   const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: "/" });
-  const nodes = new Map([[1, { nodeId: 1 }]]) as unknown as MetadataImage["nodes"];
+  const nodes = new Map([1, 2].map((nodeId) => [nodeId, { nodeId }])) as unknown as MetadataImage["nodes"];
   return upgradeWarnings(config, { ...EMPTY_IMAGE, featureLevel, nodes });
 }
 
@@ -21,4 +21,8 @@ it("announces the admin token and the registry's TLS to a secured node, until th
   ]);
   expect(warningsAt(LEVELS.safeDefaults, ...secured)).toEqual([]);
   expect(warningsAt(LEVELS.oldest)).toEqual([]);
+});
+
+it("announces that a cluster at an older level cannot be upgraded node by node", () => {
+  expect(warningsAt(LEVELS.oldest - 1)).toEqual([expect.stringContaining("or stop all nodes")]);
 });

@@ -1,5 +1,11 @@
 import type { Logger } from "@chronik/broker";
-import { LEVELS, ManagedUsersPlanner, type MetadataImage } from "@chronik/broker/internal";
+import {
+  HOW_TO_MIGRATE,
+  LEVELS,
+  ManagedUsersPlanner,
+  type MetadataImage,
+  needsMigration,
+} from "@chronik/broker/internal";
 import { nodeHashing } from "@chronik/broker/node";
 import { visible } from "@chronik/common";
 import { restrictsClients } from "../../config/client-protection.ts";
@@ -12,6 +18,9 @@ export function upgradeWarnings(config: NodeConfig, image: MetadataImage): strin
   if (image.nodes.size === 0 || image.featureLevel >= LEVELS.safeDefaults) return [];
   const { schemaRegistry, adminListener, access, broker } = config;
   const warnings: string[] = [];
+  if (needsMigration(image) && image.nodes.size > 1) {
+    warnings.push(`the data directory is at feature level ${image.featureLevel}, but ${HOW_TO_MIGRATE}`);
+  }
   if (schemaRegistry?.security && broker.nodeConfigs.get("chronik.schema.registry.ssl")?.source !== "static") {
     warnings.push("in this version, the schema registry uses the clients' TLS; change its clients' URLs to https://");
   }

@@ -137,7 +137,7 @@ describe("register", () => {
     registration.register(ENDPOINTS, () => {});
     time.advance(60_000);
     expect(metadata.proposed).toEqual([]);
-    expect(logger.lines).toEqual([expect.stringContaining("a rolling upgrade needs level 26")]);
+    expect(logger.lines).toEqual([expect.stringContaining("a rolling upgrade needs feature level 26")]);
     metadata.change((cluster) => cluster.do({ kind: "setFeatureLevel", level: LEVELS.oldest }));
     time.endTurn();
     expect(metadata.proposed).toMatchObject([{ kind: "registerNode" }]);

@@ -33,7 +33,7 @@ import type {
 } from "../../metadata/index.ts";
 import { isRemoved, LEVELS, missingStatement, storedTopic, waitForImage } from "../../metadata/index.ts";
 import type { Address, Clock, Logger, Timers } from "../../ports.ts";
-import { howToMigrate, needsMigration } from "../quorum/earlier-release.ts";
+import { HOW_TO_MIGRATE, needsMigration } from "../quorum/earlier-release.ts";
 import { ReplacedError } from "./replaced-error.ts";
 
 /** A controller of this version migrates the metadata well within this time. */
@@ -203,7 +203,7 @@ export class Registration {
   *#warnOfMissingMigration(): Task {
     const { metadata, logger } = this.#options;
     if (yield* waitForImage(metadata, (image) => !needsMigration(image), MIGRATION_WARNING_MS)) return;
-    logger.warn(`this node waits, because the controller runs an earlier version; ${howToMigrate(metadata.image)}`);
+    logger.warn(`this node waits, because the controller runs an earlier version; ${HOW_TO_MIGRATE}`);
   }
 
   /** The command that brings the image closer to the desired state; null if they match. */

@@ -7,7 +7,7 @@ import { ProtocolError } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { type Scope, sleep, type Task } from "@chronik/wal/internal";
 import type { Address, Logger, PeerNetwork } from "../../ports.ts";
-import { type Introduction, type IntroductionResponse, type Rejection, sendIntroduction } from "./peer-requests.ts";
+import { type Introduction, type IntroductionResponse, sendIntroduction } from "./peer-requests.ts";
 
 const INTERVAL_MS = 500;
 /** Interval while searching for a leader. */
@@ -44,14 +44,11 @@ const DUPLICATE_NODE_ID =
   "the cluster rejects this node: another node with this id is running. Stop this process, or it joins as soon as " +
   "the other one stops. To add a node, use an unused node.id and an empty data directory. To start a copy of a " +
   "cluster, first run chronik fork on the copied data directories";
-const UPGRADE_REQUIRED =
-  "the cluster rejects this node: some nodes of the cluster run a version that does not support joining";
 
 export class ClusterFinder {
   readonly #options: ClusterFinderOptions;
   #lostIntervals = 0;
   #requestCount = 0;
-  #loggedRejection: Rejection | null = null;
   #hasLoggedDuplicate = false;
   /** Failure reasons that have already been logged as warnings. */
   readonly #loggedFailures = new Set<string>();
@@ -97,15 +94,13 @@ export class ClusterFinder {
   }
 
   #onResponse(response: IntroductionResponse): void {
-    const { onAdmitted, onRemoved, onOtherCluster, onOutdated, logger } = this.#options;
+    const { onAdmitted, onRemoved, onOtherCluster, onOutdated } = this.#options;
     const { rejection } = response;
     if (rejection === "removed") return onRemoved();
     if (rejection === "apart") return onOtherCluster(response.nodeId);
     if (rejection === "outdated") return onOutdated();
     if (rejection === "taken") return this.#logDuplicate(response.nodeId);
-    if (rejection === null) onAdmitted(response);
-    else if (rejection !== this.#loggedRejection) logger.warn(UPGRADE_REQUIRED);
-    this.#loggedRejection = rejection;
+    onAdmitted(response);
   }
 
   /** Logs only a lasting rejection: after a crash, peers need a moment to close the old process's connections. */

@@ -9,17 +9,14 @@ export function needsMigration({ nodes, featureLevel }: MetadataImage): boolean 
 }
 
 /** Tells the operator of such a cluster how to upgrade it. */
-export function howToMigrate({ featureLevel }: MetadataImage): string {
-  return (
-    `the cluster is at feature level ${featureLevel}, but a rolling upgrade needs level ${LEVELS.oldest}. Either ` +
-    `upgrade all nodes to ${PREVIOUS_RELEASE} and run chronik features finalize first, or stop all nodes and then ` +
-    "start them with this version"
-  );
-}
+export const HOW_TO_MIGRATE: string =
+  `a rolling upgrade needs feature level ${LEVELS.oldest}. Either upgrade all nodes to ${PREVIOUS_RELEASE} and run ` +
+  "chronik features finalize first, or stop all nodes and then start them with this version";
 
 /**
- * Calls `done` with the addresses at which a node of an earlier release responds. The caller's storage need not be
- * open. A node that is down or cut off is missed; `Quorum.accepts` covers that.
+ * Calls `done` with the addresses at which a node of an earlier release responds, or with none if a node of this
+ * version responds too, because the migration has then begun. The caller's storage need not be open. A node that is
+ * down or cut off is missed; `Quorum.accepts` covers that.
  */
 export function findEarlierReleases(
   network: Pick<PeerNetwork, "ask">,
@@ -30,12 +27,16 @@ export function findEarlierReleases(
   const unknown = { clusterInstanceId: 0, incarnation: 0, directoryStarts: 0, clientSecurity: 0 };
   const introduction = { ...self, ...unknown, bootstraps: false, hasEvidence: false };
   const found = new Set<Address>();
+  let hasBegun = false;
   let pending = addresses.length;
   if (pending === 0) return done([]);
   for (const address of addresses) {
     sendIntroduction(network, address, introduction, (response) => {
-      if (!(response instanceof Error) && response.featureLevel <= LEVELS.oldest) found.add(address);
-      if (--pending === 0) done(addresses.filter((each) => found.has(each)));
+      if (!(response instanceof Error)) {
+        if (response.featureLevel > LEVELS.oldest) hasBegun = true;
+        else found.add(address);
+      }
+      if (--pending === 0) done(hasBegun ? [] : addresses.filter((each) => found.has(each)));
     });
   }
 }

@@ -2,7 +2,7 @@ import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey } from "@chronik/wal";
 import { type LogVerdict, type Scope, sleep, type Task, TaskSlot, wait } from "@chronik/wal/internal";
 import type { ImageDelta, Metadata, PartitionImage, TopicImage } from "../../metadata/index.ts";
-import { awaitsVerification, partitionId, targetReplicas } from "../../metadata/index.ts";
+import { awaitsVerification, partitionId, propose, targetReplicas } from "../../metadata/index.ts";
 import { isUnproven } from "../replica/isr/isr-membership.ts";
 import type { ReplicaManager } from "../replica/lifecycle/replica-manager.ts";
 import type { Partition } from "../replica/partition.ts";
@@ -151,7 +151,7 @@ export class RemovalVerifier {
     if (image === undefined || !awaitsVerification(image) || !isIntact) return;
     const command = { kind: "completeReassignment", ...key, partitionEpoch: image.partitionEpoch } as const;
     const { metadata } = this.#options;
-    yield* wait<unknown>((done) => metadata.propose(command, { timeoutMs: Number.POSITIVE_INFINITY }, done));
+    yield* propose(metadata, command, { timeoutMs: Number.POSITIVE_INFINITY });
   }
 
   #startOver(key: PartitionKey): void {
