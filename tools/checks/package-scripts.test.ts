@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { root } from "../../scripts/bootstrap.mjs";
 
-/** Imitates a Node.js that cannot run TypeScript, so a script without the version check fails before it does any work. */
+/** Imitates a Node.js that cannot run TypeScript, so a script without the version check fails before it starts. */
 const OLD_NODE = [
   "--no-strip-types",
   "--import=data:text/javascript,Object.defineProperty(process.versions,'node',{value:'20.0.0'})",
