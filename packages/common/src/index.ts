@@ -36,7 +36,6 @@ export {
   type Originals,
   recordFromJson,
 } from "./records/record-from-json.ts";
-export { requireNode } from "./require-node.ts";
 export { ServerError, type ServerErrorCode, systemErrorCode } from "./server-error.ts";
 export { escapeLine, escapeLines, shellWord, visible } from "./terminal-text.ts";
 export * from "./text/index.ts";

@@ -229,7 +229,7 @@ it("rejects arguments that its methods do not have, and warns of an event that i
     expect(() => Reflect.apply(method, worker, [true])).toThrow(`too many arguments; the call is ${method.name}()`);
   }
   expect(() => Reflect.apply(worker.close, worker, [{ graceful: true }])).toThrow("must be true or false");
-  expect(() => Reflect.apply(worker.close, worker, [1])).toThrow("must be true or false, but is 1");
+  expect(() => Reflect.apply(worker.close, worker, ["true"])).toThrow("must be true or false");
   openWorker("topic", (_job: unknown, _done?: unknown) => {}, { brokers });
   expect(warning.mock.lastCall![0]).toContain("a handler receives only the job");
   Reflect.apply(worker.on, worker, ["stalled", () => {}]);
@@ -238,6 +238,7 @@ it("rejects arguments that its methods do not have, and warns of an event that i
 
 it.for([
   [["SIGTERM", 15], false],
+  [[1], false],
   [[new Event("abort")], false],
   [[{ force: false }], false],
   [[{ force: true }], true],

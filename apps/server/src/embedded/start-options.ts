@@ -1,4 +1,5 @@
-import { LOG_LEVELS, PORT_MAX, requireNode } from "@chronik/common";
+import { LOG_LEVELS, PORT_MAX } from "@chronik/common";
+import { requireNode } from "@chronik/diagnostics";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
 import type { ClusterOptions, NodeOptions } from "./types.ts";
@@ -12,7 +13,7 @@ export function expectStartOptions(
   caller: "startNode()" | "startCluster()",
   options: NodeOptions | ClusterOptions,
 ): void {
-  requireNode();
+  requireNode(process.versions);
   expectOptions(caller, options);
   const { logger, configs, httpControls = false, schemaRegistry = false } = options;
   const { dataDir } = options;

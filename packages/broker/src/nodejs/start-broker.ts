@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { requireNode } from "@chronik/common";
+import { requireNode } from "@chronik/diagnostics";
 import { nodeBufferPool, restrictDirectory } from "@chronik/wal/internal/node";
 import { createDurableDirectory, SocketLock } from "@chronik/wal/node";
 import { checkFunction, checkName, checkObject, checkPort, checkString } from "../checks.ts";
@@ -69,7 +69,7 @@ export interface RunningBroker {
  * @throws the system error if the port is in use, or the storage error if the data cannot be read.
  */
 export async function startBroker(init: StartBrokerOptions): Promise<RunningBroker> {
-  requireNode();
+  requireNode(process.versions);
   const settings = settingsOf(init);
   const { host, port, ports } = settings;
   const dataDir = settings.options.dataDir;
