@@ -1,5 +1,6 @@
 import type { RemoteBatches } from "@chronik/broker/internal";
 import { concatenate } from "@chronik/wal/internal";
+import type { Span } from "../bucket/chain.ts";
 import type { FoundBlock } from "./consumer-reads.ts";
 
 /**
@@ -26,8 +27,10 @@ export function joinedBatches(first: FoundBlock, offset: number, limitOffset: nu
         const { span, block, onRead } = next;
         if (block.sizeBytes > bytesLeft || span.endOffset > Math.min(endOffset, limitOffset)) break;
         if (!areAdjacent(last, next)) break;
-        parts.push(block.batchesFrom(span, span.baseOffset, onRead));
-        chunks.push(parts.at(-1)!.read(bytesLeft, endOffset)!);
+        const part = block.batchesFrom(span, span.baseOffset, onRead);
+        if (!continuesAborts(parts.at(-1)!, part, span)) break;
+        parts.push(part);
+        chunks.push(part.read(bytesLeft, endOffset)!);
         bytesLeft -= chunks.at(-1)!.length;
         last = next;
       }
@@ -46,6 +49,20 @@ export function joinedBatches(first: FoundBlock, offset: number, limitOffset: nu
       return [...byMarker.values()];
     },
   };
+}
+
+/**
+ * Whether the next block knows every aborted transaction that has not ended before it. A client skips that producer's
+ * records until the marker, or until the response ends. After a loss of records or a restore, the marker may be gone,
+ * and the producer's next records may be committed.
+ */
+function continuesAborts(before: RemoteBatches, next: RemoteBatches, { baseOffset, endOffset }: Span): boolean {
+  const unended = before.abortedTransactions(baseOffset, baseOffset);
+  if (unended.length === 0) return true;
+  const known = next.abortedTransactions(baseOffset, endOffset);
+  return unended.every(({ producerId, lastOffset }) =>
+    known.some((other) => other.producerId === producerId && other.lastOffset === lastOffset),
+  );
 }
 
 /** An empty batch may reach beyond its span, and a repair may have replaced blocks since the first was located. */

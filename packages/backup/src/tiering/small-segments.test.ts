@@ -26,9 +26,14 @@ interface Shape {
   readonly segments: number;
   readonly blockBytes?: number;
   readonly aborts?: readonly Abort[];
+  /** The offset from which the log has lost the aborted transactions. */
+  readonly lostOffset?: number;
 }
 
-function* sealEach(bucket: Bucket, { segments, blockBytes = SEGMENT_BYTES, aborts = [] }: Shape): Task<Span[]> {
+function* sealEach(
+  bucket: Bucket,
+  { segments, blockBytes = SEGMENT_BYTES, aborts = [], lostOffset = Infinity }: Shape,
+): Task<Span[]> {
   const name = { version: 1, leaderEpoch: 0, round: 0 };
   const writer = new SegmentWriter({
     bucket,
@@ -40,7 +45,7 @@ function* sealEach(bucket: Bucket, { segments, blockBytes = SEGMENT_BYTES, abort
     batchOf(encodeBatch({ baseOffset, partitionLeaderEpoch: 0, records })),
   );
   for (const block of blocksOf(batches, { baseOffset: 0, maxTimestamp: 0, aborts }, blockBytes)) {
-    yield* writer.add(block);
+    yield* writer.add(block.baseOffset < lostOffset ? block : { ...block, aborts: [] });
   }
   return yield* writer.finish();
 }
@@ -207,4 +212,13 @@ it("offers a cached small segment to a repair as its block", () => {
   const [copy] = tier.blocks.copies(() => true);
   expect(copy!.span).toMatchObject({ isPage: false, baseOffset: 0, endOffset: 2 });
   expect(copy!.stored).toEqual(store.bytesOf(copy!.span.object, copy!.span));
+});
+
+it("ends a response where the log has lost the marker of an aborted transaction", () => {
+  const { time, fetch, consume } = fixture({ segments: 100, aborts: [[7, 149, 1000]], lostOffset: 152 });
+  consume(100);
+  fetch(148);
+  time.advance(1000);
+  expect(fetch(148).read(FETCH_BYTES, 156)).toHaveLength(4 * BATCH_BYTES);
+  expect(fetch(152).abortedTransactions(152, 156)).toEqual([]);
 });
