@@ -12,7 +12,6 @@ import { brotliDecompressSync } from "node:zlib";
 import { expect } from "vitest";
 import type { RunningNode } from "../src/embedded/types.ts";
 import {
-  backUp,
   committedValues,
   findings,
   SHORT_RETENTION,
@@ -26,7 +25,6 @@ import {
 import { chronik } from "./chronik-in-process.ts";
 import { eventually } from "./chronik-process.ts";
 
-const SAMPLE_LEVEL = 22;
 /** The values of the topic `clicks`. With their markers they take 36 offsets, all of which are only in the bucket. */
 const ALL = Array.from({ length: 12 }, (_, at) => [`${at % 2 === 0 ? "commit" : "abort"} ${at}`, `plain ${at}`]).flat();
 const END_OFFSET = 36;
@@ -49,33 +47,15 @@ async function expectClicks(kafka: RunningNode, added: readonly string[] = [], t
   expect(await committedValues(kafka, topic)).toEqual(all.filter((value) => !value.startsWith("abort")));
 }
 
-async function featureLevel(kafka: RunningNode): Promise<number> {
-  return JSON.parse(await succeed(kafka, "features describe --json")).featureLevel;
-}
-
-test("tiering continues in packs until the upgrade is finalized, and then segments replace them", async ({
-  bucket,
-  url,
-  logger,
-  cwd,
-}) => {
+test("segments replace the packs, and tiering continues", async ({ bucket, url, logger, cwd }) => {
   const dataDir = unpackSample(cwd);
-  const before = await start({ dataDir, configs: bucket.configs, logger });
-  await expectClicks(before);
-  await before.produce("clicks", ["upgraded"]);
-  await backUp(before);
-  await logger.untilMoved("clicks", END_OFFSET);
-  await expectClicks(before, ["upgraded"]);
-  expect([await featureLevel(before), bucket.files("segments")]).toEqual([SAMPLE_LEVEL, []]);
-  await before.close();
-
-  const packs = bucket.files("data").filter((file) => /plain \d|upgraded/.test(fs.readFileSync(file, "latin1")));
-  expect(packs.length).toBeGreaterThan(1);
+  const packs = bucket.files("data").filter((file) => /plain \d/.test(fs.readFileSync(file, "latin1")));
+  expect(packs.length).toBeGreaterThan(0);
   const node = await start({ dataDir, configs: { ...bucket.configs, ...SHORT_RETENTION }, logger });
-  await succeed(node, "features finalize --yes");
-  await node.produce("clicks", ["finalized"]);
-  await logger.untilMoved("clicks", END_OFFSET + 1);
-  await expectClicks(node, ["upgraded", "finalized"]);
+  await expectClicks(node);
+  await node.produce("clicks", ["upgraded"]);
+  await logger.untilMoved("clicks", END_OFFSET);
+  await expectClicks(node, ["upgraded"]);
   await eventually("the packs to be deleted", async () => {
     // Restore points expire only if there are newer ones.
     await node.produce("orders", ["tick"]);
@@ -85,15 +65,12 @@ test("tiering continues in packs until the upgrade is finalized, and then segmen
   await node.close();
 
   const after = await start({ dataDir, configs: bucket.configs });
-  await expectClicks(after, ["upgraded", "finalized"]);
+  await expectClicks(after, ["upgraded"]);
   await succeed(after, "backup verify");
-  await expectClicks(await start({ from: { url } }), ["upgraded", "finalized"]);
+  await expectClicks(await start({ from: { url } }), ["upgraded"]);
 });
 
-test("before the upgrade is finalized, a consumer fails instead of waiting if the latest point is lost", async ({
-  bucket,
-  cwd,
-}) => {
+test("a consumer of packs fails instead of waiting if the latest point is lost", async ({ bucket, cwd }) => {
   const dataDir = unpackSample(cwd);
   const index = bucket.indexes().at(-1)!;
   fs.renameSync(index, join(cwd, "index"));
@@ -104,11 +81,10 @@ test("before the upgrade is finalized, a consumer fails instead of waiting if th
   await expectClicks(node);
 });
 
-test("before the upgrade is finalized, a topic is restored without segments", async ({ bucket, cwd }) => {
+test("a topic is restored from packs", async ({ bucket, cwd }) => {
   const node = await start({ dataDir: unpackSample(cwd), configs: bucket.configs });
   await succeed(node, "restore --topic clicks --as copy");
   expect(await committedValues(node, "copy")).toEqual(await committedValues(node, "clicks"));
-  expect([await featureLevel(node), bucket.files("segments")]).toEqual([SAMPLE_LEVEL, []]);
 });
 
 test("a cluster is restored from packs, and copies those that it borrows to segments", async ({ bucket, url, cwd }) => {

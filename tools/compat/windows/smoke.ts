@@ -1,6 +1,8 @@
 // Checks the built server on Node.js for Windows. main.ts starts it.
+
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
@@ -191,7 +193,8 @@ async function chronik(args: readonly string[], expected: RegExp) {
 /** Returns a port such that the nine ports of `chronik cluster` are free. */
 async function freeBasePort(): Promise<number> {
   for (;;) {
-    const base = await freePort();
+    // Below the ephemeral ports, one of which a connection of the first node could take.
+    const base = randomInt(20_000, 30_000);
     const ports = [0, 100, 200].flatMap((above) => [0, 1, 2].map((index) => base + above + index));
     const outcomes = await Promise.allSettled(ports.map((port) => freePort(port)));
     if (outcomes.every(({ status }) => status === "fulfilled")) return base;
