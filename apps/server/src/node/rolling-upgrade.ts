@@ -33,16 +33,34 @@ export async function rejectRollingUpgrade(
   const peers = new Map(known.map((each) => [formatAddress(each), each]));
   peers.delete(own);
   const self = { nodeId: config.nodeId, directoryId: directory.directoryId, address };
-  const { promise, resolve } = Promise.withResolvers<readonly Address[]>();
-  signal.addEventListener("abort", () => resolve([]), { once: true });
-  findEarlierReleases(network, self, [...peers.values()], resolve);
-  const found = await promise;
-  // A node of an earlier release may lack the secret that this one has.
-  const evidence =
-    found.length > 0 ? `an earlier version is running at ${found.map(formatAddress).join(", ")}` : network.distrust;
+  const evidence = await findEvidence(network, self, [...peers.values()], signal);
   if (evidence === null) return;
   const state = `this node's metadata is at feature level ${image.featureLevel}, and its logs are unchanged`;
   throw new ServerError("FOLDER_NOT_USABLE", `${evidence}; ${state}; ${HOW_TO_MIGRATE}`);
+}
+
+/** Returns the sign that an earlier release is running, or null. */
+export async function findEvidence(
+  network: Pick<TcpPeerNetwork, "ask" | "distrust">,
+  self: Parameters<typeof findEarlierReleases>[1],
+  peers: readonly Address[],
+  signal: AbortSignal,
+): Promise<string | null> {
+  // A node of an earlier release may lack the secret that this one has. The network forgets that at the next response.
+  let distrust: string | null = null;
+  const ask: TcpPeerNetwork["ask"] = (address, request, done, options) => {
+    const note: typeof done = (result) => {
+      distrust ??= network.distrust;
+      done(result);
+    };
+    network.ask(address, request, note, options);
+  };
+  const { promise, resolve } = Promise.withResolvers<readonly Address[] | null>();
+  signal.addEventListener("abort", () => resolve(null), { once: true });
+  findEarlierReleases({ ask }, self, peers, resolve);
+  const found = await promise;
+  if (found === null) return null;
+  return found.length > 0 ? `an earlier version is running at ${found.map(formatAddress).join(", ")}` : distrust;
 }
 
 /** Returns null if the metadata is unreadable: recovery reports why. */

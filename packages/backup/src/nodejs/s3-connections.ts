@@ -34,11 +34,10 @@ export class RoutingHandler extends NodeHttpHandler {
   override async handle(...[request, options]: Parameters<Handle>): ReturnType<Handle> {
     const proxy = proxyFor(request, process.env);
     if (proxy === null) return super.handle(request, options);
-    let handler = this.#proxied.get(proxy.variable);
-    if (handler === undefined) {
-      handler = new NodeHttpHandler({ httpAgent: new ForwardingAgent(proxy), httpsAgent: new TunnelingAgent(proxy) });
-      this.#proxied.set(proxy.variable, handler);
-    }
+    const handler = this.#proxied.getOrInsertComputed(
+      proxy.variable,
+      () => new NodeHttpHandler({ httpAgent: new ForwardingAgent(proxy), httpsAgent: new TunnelingAgent(proxy) }),
+    );
     return handler.handle(request, options);
   }
 }

@@ -684,6 +684,17 @@ it.each([
   expect(error.isPermanent).toBe(isPermanent);
 });
 
+it("closes the connection to a proxy that has rejected CONNECT", async () => {
+  const { promise: closed, resolve } = Promise.withResolvers<boolean>();
+  const proxy = createServer().on("connect", (_request, socket) => {
+    socket.on("end", () => resolve(socket.destroy().destroyed));
+    socket.resume().write("HTTP/1.1 407 Proxy Authentication Required\r\n\r\n");
+  });
+  const driver = await proxiedDriverOf(proxy, { endpoint: "https://store.test" });
+  await errorOf(driver.get("key", null, signal));
+  expect(await closed).toBe(true);
+});
+
 it("assumes a role through the proxy, and reaches a loopback endpoint directly", async () => {
   const keys: unknown[] = [];
   const driver = await driverOf(({ headers }, response) => {

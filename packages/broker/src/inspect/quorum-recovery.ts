@@ -94,7 +94,7 @@ export function planRecovery(
   const partitions = partitionsOf(topics.values(), [nodeId, ...intactNodes]);
   const { behind, elsewhere } = partitionsOf(image.deletedTopics?.values() ?? [], [nodeId, ...intactNodes]);
   const deleted = [...behind, ...elsewhere];
-  const held = isHeld(withPrecautionaryHold(image)) && { heldLevel: image.featureLevel };
+  const held = isHeld(withPrecautionaryHold(image)) && { heldLevel: Math.max(image.featureLevel, LEVELS.oldest) };
   return {
     survivor,
     report: result.report,

@@ -2,11 +2,13 @@
  * The operator's hold on the feature level (ADR 27). It is a cluster-wide dynamic configuration, so it can be set before
  * an upgrade, and it survives a rollback. Any value holds the level, because earlier releases stored one unvalidated.
  */
+
 import { FEATURE_LEVEL_HOLD } from "../config/index.ts";
 import { withNodeConfigs } from "./apply/alter-node-configs.ts";
 import type { ConfigChange } from "./command.ts";
-import { FEATURE_LEVEL, LEVELS } from "./feature-level.ts";
+import { FEATURE_LEVEL } from "./feature-level.ts";
 import { ALL_NODES, type MetadataImage } from "./image.ts";
+import { followsOldRule } from "./replay/old-rules.ts";
 
 /** The change of the cluster-wide configuration that sets the hold. */
 export const HOLD: ConfigChange = { name: FEATURE_LEVEL_HOLD, operation: "set", value: "true" };
@@ -17,10 +19,10 @@ export function isHeld({ nodeConfigs }: Pick<MetadataImage, "nodeConfigs">): boo
 
 /**
  * Holds the level of an image whose later history is lost, if this version could raise it. The lost entries may have
- * set a hold, and raising the level cannot be undone. No hold prevents the migration of an older level.
+ * set a hold, and raising the level cannot be undone.
  */
 export function withPrecautionaryHold(image: MetadataImage): MetadataImage {
-  if (image.featureLevel < LEVELS.oldest || image.featureLevel >= FEATURE_LEVEL) return image;
+  if (followsOldRule(image, "hasNoNodeConfigs") || image.featureLevel >= FEATURE_LEVEL) return image;
   const configs = new Map(image.nodeConfigs.get(ALL_NODES)).set(HOLD.name, HOLD.value);
   return { ...image, nodeConfigs: withNodeConfigs(image, ALL_NODES, configs) };
 }

@@ -25,7 +25,7 @@ export function markedEncoding(bytes: Buffer): string | undefined {
  * UTF-16LE, and other programs append to such a file. Real text does not end in five ASCII bytes and a line feed byte.
  */
 export function endsInAppendedLine(encoding: string, bytes: Buffer): boolean {
-  return encoding === "utf-16le" && /[ -~\r\n]{5}\n$/.test(bytes.subarray(-6).toString("latin1"));
+  return encoding === "utf-16le" && /[ -~]{4}[ -~\r]\n$/.test(bytes.subarray(-6).toString("latin1"));
 }
 
 /** Decodes UTF-8, or UTF-16 with a byte order mark. Removes the mark, and keeps the line endings. */

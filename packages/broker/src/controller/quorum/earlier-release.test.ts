@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { FEATURE_LEVEL } from "../../metadata/index.ts";
+import { LEVELS } from "../../metadata/index.ts";
 import type { PeerNetwork } from "../../ports.ts";
 import { findEarlierReleases } from "./earlier-release.ts";
 import { INTRODUCTION } from "./peer-requests.ts";
@@ -16,7 +16,8 @@ const RESPONSE = {
 it.each([
   { peers: "are down", levels: [null, null], found: [] },
   { peers: "include an earlier release", levels: [null, 0], found: [1] },
-  { peers: "include an earlier release and this version", levels: [FEATURE_LEVEL, 0], found: [] },
+  { peers: "include an earlier release and a node that waits", levels: [LEVELS.oldest - 1, 0], found: [1] },
+  { peers: "have been migrated", levels: [LEVELS.oldest, 0], found: null },
 ])("finds $found if the other nodes $peers", ({ levels, found }) => {
   const network: Pick<PeerNetwork, "ask"> = {
     ask({ port }, _request, done) {
@@ -28,5 +29,5 @@ it.each([
   const addressOf = (port: number) => ({ host: "localhost", port });
   const done = vi.fn();
   findEarlierReleases(network, { nodeId: 1, directoryId: "d", address: addressOf(9) }, [0, 1].map(addressOf), done);
-  expect(done).toHaveBeenCalledExactlyOnceWith(found.map(addressOf));
+  expect(done).toHaveBeenCalledExactlyOnceWith(found?.map(addressOf) ?? null);
 });

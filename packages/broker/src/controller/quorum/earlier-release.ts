@@ -14,29 +14,28 @@ export const HOW_TO_MIGRATE: string =
   "chronik features finalize first, or stop all nodes and then start them with this version";
 
 /**
- * Calls `done` with the addresses at which a node of an earlier release responds, or with none if a node of this
- * version responds too, because the migration has then begun. The caller's storage need not be open. A node that is
- * down or cut off is missed; `Quorum.accepts` covers that.
+ * Calls `done` with the addresses at which a node of an earlier release responds, or with null if a node reports that
+ * the cluster has been migrated. The caller's storage need not be open. A node that is down or cut off is missed;
+ * `Quorum.accepts` covers that.
  */
 export function findEarlierReleases(
   network: Pick<PeerNetwork, "ask">,
   self: Pick<Introduction, "nodeId" | "directoryId" | "address">,
   addresses: readonly Address[],
-  done: (found: readonly Address[]) => void,
+  done: (found: readonly Address[] | null) => void,
 ): void {
   const unknown = { clusterInstanceId: 0, incarnation: 0, directoryStarts: 0, clientSecurity: 0 };
   const introduction = { ...self, ...unknown, bootstraps: false, hasEvidence: false };
   const found = new Set<Address>();
-  let hasBegun = false;
+  let isMigrated = false;
   let pending = addresses.length;
   if (pending === 0) return done([]);
   for (const address of addresses) {
     sendIntroduction(network, address, introduction, (response) => {
-      if (!(response instanceof Error)) {
-        if (response.featureLevel > LEVELS.oldest) hasBegun = true;
-        else found.add(address);
-      }
-      if (--pending === 0) done(hasBegun ? [] : addresses.filter((each) => found.has(each)));
+      const level = response instanceof Error ? null : response.featureLevel;
+      if (level === 0) found.add(address);
+      isMigrated ||= level !== null && level >= LEVELS.oldest;
+      if (--pending === 0) done(isMigrated ? null : addresses.filter((each) => found.has(each)));
     });
   }
 }

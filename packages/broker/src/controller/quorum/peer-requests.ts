@@ -62,7 +62,7 @@ export interface IntroductionResponse {
   readonly knowsSender: boolean;
   /** Whether the responder's cluster rejects writes in favor of another; see `instance-comparison.ts`. */
   readonly isSuperseded: boolean;
-  /** The highest feature level that the responder supports; 0 if it runs 0.5 or an earlier version. */
+  /** The feature level of the responder's metadata; 0 if it runs 0.5 or an earlier version. */
   readonly featureLevel: number;
 }
 

@@ -20,7 +20,7 @@ import {
 import { nextTurn, type Scope } from "@chronik/wal/internal";
 import type { BrokerOptions } from "../../config/index.ts";
 import type { Metadata } from "../../metadata/index.ts";
-import { FEATURE_LEVEL, isOnlyNode, isRemoved, NO_NODE } from "../../metadata/index.ts";
+import { isOnlyNode, isRemoved, NO_NODE } from "../../metadata/index.ts";
 import { logMalformed, type PeerHandler, peerHandler, sendPeerRequest } from "../../peers/index.ts";
 import type { Address, BrokerPorts, PeerRefusalEvent } from "../../ports.ts";
 import { ClusterBootstrap } from "./cluster-bootstrap.ts";
@@ -403,7 +403,15 @@ export class Quorum {
     nodes.delete(introduction.nodeId);
     const raft = { term: this.#init.loop.basicStatus().term, ...this.#init.logEnd() };
     const standing = { knowsSender: this.#knows(introduction.nodeId), isSuperseded: this.#comparison.isSuperseded };
-    return { rejection, nodeId, nodes, knowledge, raft, ...standing, featureLevel: FEATURE_LEVEL };
+    return {
+      rejection,
+      nodeId,
+      nodes,
+      knowledge,
+      raft,
+      ...standing,
+      featureLevel: this.#init.metadata.image.featureLevel,
+    };
   }
 
   /** What to report to an initial voter whose log is empty. */

@@ -17,6 +17,8 @@ const OLD_RULES = {
   forgetsReplicaCount: 5,
   /** The cluster had no instance id. */
   hasNoInstanceId: 5,
+  /** The metadata had no dynamic node configurations, and so could not store a hold. */
+  hasNoNodeConfigs: 7,
   /** The presence of `flush.messages` marked a topic that had acknowledged records early; see `flush-messages.ts`. */
   marksByFlushMessages: 8,
   /** Topic configurations were validated one by one, and could conflict. */
