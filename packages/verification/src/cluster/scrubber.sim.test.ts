@@ -71,6 +71,8 @@ describe("the scrubber", () => {
     world.until(() => !machine(1).isUp);
     machine(1).start();
     world.until(() => world.cluster.readyNodes.includes(1) && scrubberOf(1).totals.corruptions === 1);
+    // The search for a copy follows the detection.
+    world.queue.runFor(100);
     expect(scrubberOf(1).findings).toMatchObject([{ offset: 8, isOnlyCopy: true }]);
   });
 

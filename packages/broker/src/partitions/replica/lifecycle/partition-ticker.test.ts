@@ -1,4 +1,3 @@
-import { Scope } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { fixture } from "../testing/partition-fixture.ts";
 import { PartitionTicker } from "./partition-ticker.ts";
@@ -14,9 +13,8 @@ function ticking(lagMaxMs = 30_000) {
       return { cancel: () => void pending.delete(timer) };
     },
   };
-  const scope = new Scope(timers);
-  const clock = { monotonicMs: () => 0, nowMs: () => 0 };
-  const ticker = new PartitionTicker({ scope, clock, lagMaxMs, partitions: () => [rig.partition].values() });
+  const ports = { timers, clock: { monotonicMs: () => 0, nowMs: () => 0 } };
+  const ticker = new PartitionTicker({ ports, lagMaxMs, partitions: () => [rig.partition].values() } as never);
   const delays = () => [...pending].map(({ delayMs }) => delayMs);
   const tick = () => {
     const [timer] = pending;
@@ -25,7 +23,7 @@ function ticking(lagMaxMs = 30_000) {
     return delays();
   };
   ticker.start();
-  return { ...rig, scope, ticker, delays, tick };
+  return { ...rig, ticker, delays, tick };
 }
 
 it("ticks less often while no partition waits, but often enough for the allowed lag", () => {
@@ -43,9 +41,9 @@ it("replaces the long timer when it is woken, and stays fast while an append wai
 });
 
 it("is not restarted by a wakeup after it has stopped", () => {
-  const { scope, ticker, tick, delays } = ticking();
+  const { ticker, tick, delays } = ticking();
   tick();
-  scope.close();
+  ticker.stop();
   ticker.wake();
   expect(delays()).toEqual([]);
 });

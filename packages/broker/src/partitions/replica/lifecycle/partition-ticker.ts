@@ -1,5 +1,5 @@
-import { type Scope, sleep, type Task, TaskSlot } from "@chronik/wal/internal";
-import type { Clock } from "../../../ports.ts";
+import type { TimerHandle } from "@chronik/wal";
+import type { BrokerPorts } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
 
 const TICK_MS = 200;
@@ -10,8 +10,7 @@ const IDLE_SHARE_OF_LAG = 1 / 30;
 const TICKS_PER_TURN = 1000;
 
 interface PartitionTickerOptions {
-  readonly scope: Scope;
-  readonly clock: Clock;
+  readonly ports: Pick<BrokerPorts, "clock" | "timers">;
   readonly lagMaxMs: number;
   readonly partitions: () => IterableIterator<Partition>;
 }
@@ -19,47 +18,45 @@ interface PartitionTickerOptions {
 /** Lets partitions check for expired waiters and lagging followers, less often while none waits for anything. */
 export class PartitionTicker {
   readonly #options: PartitionTickerOptions;
-  readonly #ticks: TaskSlot;
+  #timer: TimerHandle | null = null;
   #isBusy = true;
   #sleeps = false;
 
   constructor(options: PartitionTickerOptions) {
     this.#options = options;
-    this.#ticks = new TaskSlot(options.scope);
   }
 
   start(): void {
-    this.#ticks.start(this.#run());
+    const { ports, lagMaxMs, partitions } = this.#options;
+    const idleMs = Math.max(TICK_MS, Math.min(IDLE_TICK_MS_MAX, lagMaxMs * IDLE_SHARE_OF_LAG));
+    this.#timer?.cancel();
+    this.#sleeps = !this.#isBusy;
+    this.#isBusy = false;
+    this.#timer = ports.timers.set(this.#sleeps ? idleMs : TICK_MS, () => this.#tickSome(partitions()));
   }
 
-  /** Called when a partition may have started to wait. It allocates only to end the long sleep of an idle node. */
+  /** Called when a partition may have started to wait. */
   wake(): void {
     this.#isBusy = true;
     if (this.#sleeps) this.start();
   }
 
-  *#run(): Task {
-    const idleMs = Math.max(TICK_MS, Math.min(IDLE_TICK_MS_MAX, this.#options.lagMaxMs * IDLE_SHARE_OF_LAG));
-    for (;;) {
-      this.#sleeps = !this.#isBusy;
-      this.#isBusy = false;
-      yield* sleep(this.#sleeps ? idleMs : TICK_MS);
-      this.#sleeps = false;
-      const partitions = this.#options.partitions();
-      while (this.#tickSome(partitions)) yield* sleep(0);
-    }
+  stop(): void {
+    this.#timer?.cancel();
+    this.#sleeps = false;
   }
 
-  /** Returns whether partitions may be left. */
-  #tickSome(partitions: IterableIterator<Partition>): boolean {
-    const nowMs = this.#options.clock.monotonicMs();
+  #tickSome(partitions: IterableIterator<Partition>): void {
+    const { clock, timers } = this.#options.ports;
+    const nowMs = clock.monotonicMs();
+    this.#sleeps = false;
     for (let count = 0; count < TICKS_PER_TURN; count++) {
       const next = partitions.next();
-      if (next.done === true) return false;
+      if (next.done === true) return this.start();
       next.value.tick(nowMs);
       this.#isBusy ||= isWaiting(next.value);
     }
-    return true;
+    this.#timer = timers.set(0, () => this.#tickSome(partitions));
   }
 }
 

@@ -1,6 +1,6 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey, PartitionLog, ReplicationMessage } from "@chronik/wal";
-import { assert, PartitionMap, Scope, TurnBudget } from "@chronik/wal/internal";
+import { assert, PartitionMap, TurnBudget } from "@chronik/wal/internal";
 import { isSuperseded } from "../../../config/index.ts";
 import { connectionIncarnation } from "../../../controller/index.ts";
 import {
@@ -72,7 +72,6 @@ export class ReplicaManager {
   readonly #space: CatchUpSpace;
   readonly #offers: ReplicaOffers;
   readonly #work: TurnBudget;
-  readonly #scope: Scope;
   #image: MetadataImage | null = null;
   /** The epoch of this process's registration. */
   #nodeEpoch = 0;
@@ -83,17 +82,15 @@ export class ReplicaManager {
 
   constructor(options: ReplicaManagerOptions) {
     this.#options = options;
-    const { clock, timers, logger } = options.ports;
-    const scope = new Scope(timers);
-    this.#scope = scope;
+    const { timers, logger } = options.ports;
     this.#work = new TurnBudget(timers, REPLICAS_PER_TURN);
     const partitions = () => this.#partitions.values();
-    this.#ticker = new PartitionTicker({ scope, clock, lagMaxMs: options.replicaLagMaxMs, partitions });
+    this.#ticker = new PartitionTicker({ ports: options.ports, lagMaxMs: options.replicaLagMaxMs, partitions });
     this.#host = this.#partitionHost();
     this.#space = new CatchUpSpace({ self: options.self, logger, volume: options.volume ?? (() => undefined) });
     this.#failed = new FailedReplicas({
       self: options.self,
-      scope,
+      timers,
       logger,
       report: (failed, done) => options.proposeFailed({ nodeEpoch: this.#nodeEpoch, failed }, done),
       isConnected: (node) => {
@@ -108,7 +105,7 @@ export class ReplicaManager {
     });
     this.#offers = new ReplicaOffers({
       self: options.self,
-      scope,
+      timers,
       logger,
       propose: (replicas, done) => options.proposeOffers({ nodeEpoch: this.#nodeEpoch, replicas }, done),
     });
@@ -275,8 +272,10 @@ export class ReplicaManager {
   /** Completes all waiters and stops replicating. */
   stop(): void {
     this.#phase = "stopped";
-    this.#scope.close();
+    this.#ticker.stop();
     this.#work.cancel();
+    this.#failed.stop();
+    this.#offers.stop();
     this.#router.stop();
     for (const { key } of this.#partitions.values()) this.#tearDown(key, "shutdown");
   }

@@ -1,7 +1,7 @@
 import type { NodeId } from "@chronik/raft-core";
-import { type Scope, sleep, TaskSlot } from "@chronik/wal/internal";
+import type { TimerHandle } from "@chronik/wal";
 import { awaitsComparison } from "../../../metadata/index.ts";
-import type { Logger } from "../../../ports.ts";
+import type { Logger, Timers } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
 
 /** Delay before the warning, so that nodes started together have time to come up. */
@@ -9,23 +9,16 @@ const WARN_AFTER_MS = 10_000;
 /** Maximum number of partitions listed in the warning. */
 const NAMED_MAX = 10;
 
-interface ComparisonWaitInit {
-  readonly self: NodeId;
-  readonly scope: Scope;
-  readonly logger: Logger;
-}
-
 /**
  * Warns about partitions that stay leaderless after a crash because another replica must return for a log comparison.
  */
 export class ComparisonWait {
-  readonly #init: ComparisonWaitInit;
+  readonly #init: { readonly self: NodeId; readonly timers: Timers; readonly logger: Logger };
   readonly #waiting = new Set<Partition>();
-  readonly #warning: TaskSlot;
+  #timer: TimerHandle | null = null;
 
-  constructor(init: ComparisonWaitInit) {
+  constructor(init: { readonly self: NodeId; readonly timers: Timers; readonly logger: Logger }) {
     this.#init = init;
-    this.#warning = new TaskSlot(init.scope);
   }
 
   /** Called when the partition's metadata may have changed. */
@@ -35,14 +28,20 @@ export class ComparisonWait {
       return;
     }
     this.#waiting.add(partition);
-    this.#warning.startIfIdle(sleep(WARN_AFTER_MS), () => this.#warn());
+    this.#timer ??= this.#init.timers.set(WARN_AFTER_MS, () => this.#warn());
   }
 
   remove(partition: Partition): void {
     this.#waiting.delete(partition);
   }
 
+  stop(): void {
+    this.#timer?.cancel();
+    this.#waiting.clear();
+  }
+
   #warn(): void {
+    this.#timer = null;
     if (this.#waiting.size === 0) return;
     const partitions = [...this.#waiting];
     const missing = new Set(partitions.flatMap(({ image }) => [...image.isr, ...(image.elr ?? [])]));

@@ -1,5 +1,4 @@
 import { errorCodes } from "@chronik/kafka-protocol";
-import { Scope } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { FakeLogger } from "../../../controller/duties/testing/fake-metadata.ts";
 import type { CommandResult } from "../../../metadata/command.ts";
@@ -33,17 +32,16 @@ function setup() {
   const logger = new FakeLogger();
   const reported: { readonly partitions: readonly number[]; readonly done: (result: CommandResult) => void }[] = [];
   const refilled: number[] = [];
-  const scope = new Scope(time);
   const failed = new FailedReplicas({
     self: 1,
-    scope,
+    timers: time,
     logger,
     report: (topics, done) => reported.push({ partitions: topics.flatMap(({ partitions }) => partitions), done }),
     isConnected: () => true,
     awaitsPrefix: () => false,
     refill: ({ key }) => refilled.push(key.partition),
   });
-  return { time, scope, logger, reported, refilled, failed };
+  return { time, logger, reported, refilled, failed };
 }
 
 const failure = { error: new Error("EIO"), reported: false };
@@ -62,13 +60,13 @@ it("reports failures with one proposal at a time, up to a thousand replicas each
 });
 
 it("does nothing for removed replicas or after stop", () => {
-  const { time, scope, failed, reported, refilled } = setup();
+  const { time, failed, reported, refilled } = setup();
   const [removed, kept] = [replicaOf(0), replicaOf(1)];
   failed.add(removed, failure);
   failed.forget(removed);
   reported[0]!.done(ACCEPTED);
   failed.add(kept, failure);
-  scope.close();
+  failed.stop();
   reported[1]!.done(ACCEPTED);
   time.advance(120_000);
   expect([refilled, reported.length, failed.count]).toEqual([[], 2, 0]);

@@ -1,9 +1,8 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
-import { CorruptionError } from "@chronik/wal";
-import { type Scope, sleep, type Task, TaskSlot, wait } from "@chronik/wal/internal";
+import { CorruptionError, type TimerHandle } from "@chronik/wal";
 import { byTopic, type CommandResult, NO_LEADER, partitionId, type TopicPartitions } from "../../../metadata/index.ts";
-import type { Logger } from "../../../ports.ts";
+import type { Logger, Timers } from "../../../ports.ts";
 import { fieldsOf, type Partition } from "../partition.ts";
 
 /** Maximum number of replicas per proposal. */
@@ -16,7 +15,7 @@ const DROP_AGAIN_MS_MAX = 60_000;
 
 export interface FailedReplicasInit {
   readonly self: NodeId;
-  readonly scope: Scope;
+  readonly timers: Timers;
   readonly logger: Logger;
   /** Proposes marking the replicas as failed. Calls `done` once that is decided and the local partitions reflect it. */
   readonly report: (failed: readonly TopicPartitions[], done: (result: CommandResult) => void) => void;
@@ -38,7 +37,6 @@ interface Failed {
   reported: boolean;
   /** Whether it has been logged that this may be the last copy. */
   loggedOffline: boolean;
-  readonly rebuild: TaskSlot;
 }
 
 /**
@@ -59,13 +57,13 @@ export class FailedReplicas {
   readonly #failed = new Map<Partition, Failed>();
   /** Number of rebuilds per partition since its replica was last in the ISR. */
   readonly #drops = new Map<string, number>();
-  readonly #reports: TaskSlot;
-  #isProposing = false;
+  readonly #timers = new Map<Partition, TimerHandle>();
+  #reporting = false;
+  #retryTimer: TimerHandle | null = null;
+  #stopped = false;
 
   constructor(init: FailedReplicasInit) {
     this.#init = init;
-    this.#reports = new TaskSlot(init.scope);
-    init.scope.onEnd(() => this.#failed.clear());
   }
 
   get count(): number {
@@ -74,8 +72,7 @@ export class FailedReplicas {
 
   /** @param failure `reported` is true if the node's registration has already listed the failure. */
   add(partition: Partition, { error, reported }: { readonly error: Error; readonly reported: boolean }): void {
-    const rebuild = new TaskSlot(this.#init.scope);
-    this.#failed.set(partition, { partition, error, reported, loggedOffline: false, rebuild });
+    this.#failed.set(partition, { partition, error, reported, loggedOffline: false });
     const location = error instanceof CorruptionError ? { file: error.file, position: error.position } : {};
     this.#init.logger.error("replica taken offline: its log failed", {
       ...fieldsOf(partition),
@@ -83,8 +80,7 @@ export class FailedReplicas {
       reason: error.message,
     });
     if (reported) this.imageChanged(partition);
-    // A new failure does not wait for the retry of an earlier report.
-    else if (!this.#isProposing) this.#reports.start(this.#report());
+    else this.#report();
   }
 
   /** Called for every replica, failed or not, whose metadata may have changed. */
@@ -97,8 +93,9 @@ export class FailedReplicas {
 
   /** Called when the replica is removed or recreated. */
   remove(partition: Partition): void {
-    this.#failed.get(partition)?.rebuild.cancel();
     this.#failed.delete(partition);
+    this.#timers.get(partition)?.cancel();
+    this.#timers.delete(partition);
   }
 
   /** Called when the topic is deleted or the partition has moved away. */
@@ -107,37 +104,46 @@ export class FailedReplicas {
     this.#drops.delete(partitionId(partition.key));
   }
 
-  /** Proposes the unreported failures until none is left. */
-  *#report(): Task {
-    const { report, logger } = this.#init;
-    for (;;) {
-      const unreported = [...this.#failed.values()].filter(({ reported }) => !reported).slice(0, REPORT_BATCH_MAX);
-      if (unreported.length === 0) return;
-      const topics = byTopic(unreported.map(({ partition }) => partition.key));
-      this.#isProposing = true;
-      const { error, message } = yield* wait<CommandResult>((done) => report(topics, done));
-      this.#isProposing = false;
-      // Another process has registered as this node and now reports the state of the disk.
-      if (error === errorCodes.STALE_BROKER_EPOCH) return;
-      if (error !== errorCodes.NONE) {
-        logger.warn("cannot report failed replicas to the controller; retrying", { error, reason: message });
-        yield* sleep(RETRY_MS);
-        continue;
-      }
+  stop(): void {
+    this.#stopped = true;
+    this.#retryTimer?.cancel();
+    for (const timer of this.#timers.values()) timer.cancel();
+    this.#failed.clear();
+  }
+
+  #report(): void {
+    if (this.#reporting || this.#stopped) return;
+    const unreported = [...this.#failed.values()].filter(({ reported }) => !reported).slice(0, REPORT_BATCH_MAX);
+    if (unreported.length === 0) return;
+    this.#reporting = true;
+    this.#init.report(byTopic(unreported.map(({ partition }) => partition.key)), (result) =>
+      this.#decided(unreported, result),
+    );
+  }
+
+  #decided(unreported: readonly Failed[], { error, message }: CommandResult): void {
+    this.#reporting = false;
+    if (this.#stopped) return;
+    if (error === errorCodes.NONE) {
       SIMULATION: globalThis.chronikSometimes?.("failed logs are reported to the metadata");
       for (const failed of unreported) {
         failed.reported = true;
         if (this.#failed.get(failed.partition) === failed) this.#reconcile(failed);
       }
+      return this.#report();
     }
+    // Another process has registered as this node and now reports the state of the disk.
+    if (error === errorCodes.STALE_BROKER_EPOCH) return;
+    this.#init.logger.warn("cannot report failed replicas to the controller; retrying", { error, reason: message });
+    this.#retryTimer = this.#init.timers.set(RETRY_MS, () => this.#report());
   }
 
   #reconcile(failed: Failed): void {
     const { partition, reported } = failed;
     const { leader, isr } = partition.image;
-    if (!reported || this.#init.scope.isClosed) return;
+    if (!reported || this.#stopped) return;
     if (leader === NO_LEADER) this.#logOffline(failed, isr.includes(this.#init.self));
-    if (this.#isReplaceable(partition)) failed.rebuild.startIfIdle(this.#rebuild(partition));
+    if (this.#isReplaceable(partition) && !this.#timers.has(partition)) this.#plan(partition);
   }
 
   /** Called when a node connects or its registration changes: it may be the leader that a failed replica waits for. */
@@ -152,19 +158,18 @@ export class FailedReplicas {
     return leader !== self && !isr.includes(self) && isConnected(leader);
   }
 
-  *#rebuild(partition: Partition): Task {
-    for (;;) {
-      const drops = this.#drops.get(partitionId(partition.key)) ?? 0;
-      if (drops > 0) {
-        yield* sleep(Math.min(DROP_AGAIN_MS_MAX, DROP_AGAIN_MS_MIN * 2 ** (drops - 1)));
-        if (!this.#isReplaceable(partition)) return;
-      }
-      if (this.#drop(partition, drops)) return;
-    }
+  #plan(partition: Partition): void {
+    const drops = this.#drops.get(partitionId(partition.key)) ?? 0;
+    if (drops === 0) return this.#drop(partition, drops);
+    const delayMs = Math.min(DROP_AGAIN_MS_MAX, DROP_AGAIN_MS_MIN * 2 ** (drops - 1));
+    const timer = this.#init.timers.set(delayMs, () => {
+      this.#timers.delete(partition);
+      if (this.#isReplaceable(partition)) this.#drop(partition, drops);
+    });
+    this.#timers.set(partition, timer);
   }
 
-  /** Returns whether the log was replaced. */
-  #drop(partition: Partition, drops: number): boolean {
+  #drop(partition: Partition, drops: number): void {
     const { logger, refill } = this.#init;
     SIMULATION: globalThis.chronikSometimes?.("a failed log is replaced");
     const { leader } = partition.image;
@@ -176,10 +181,9 @@ export class FailedReplicas {
     } catch (error) {
       const fields = { ...fieldsOf(partition), reason: (error as Error).message };
       logger.error("cannot rebuild the failed log of a replica; check the disk and its free space. Retrying", fields);
-      return false;
+      return this.#plan(partition);
     }
     this.remove(partition);
-    return true;
   }
 
   #logOffline(failed: Failed, isLastInSync: boolean): void {

@@ -1,4 +1,3 @@
-import { Scope } from "@chronik/wal/internal";
 import { describe, expect, it, vi } from "vitest";
 import { FIRST_PARTITION, type TestCluster, TOPIC_ID } from "../../../metadata/testing/cluster.ts";
 import type { Logger } from "../../../ports.ts";
@@ -163,7 +162,7 @@ it("a stale replica empties a log that lacks tiered records for an unclean elect
   const sealed = { version: 1, endOffset: 5, lastEpoch: 0, index: "index" };
   const image = { ...rig.partition.image, tieredStartOffset: 0, sealed, unproven: [2] };
   const replica = { log: rig.log, resetTo };
-  const offers = new ReplicaOffers({ self: 1, scope: new Scope({ set: vi.fn(), defer: vi.fn() }) } as never);
+  const offers = new ReplicaOffers({ self: 1, timers: { set: vi.fn(), defer: vi.fn() } } as never);
   offers.imageChanged({ image, replica, fault: null } as never, new Map());
   expect(resetTo).not.toHaveBeenCalled();
   offers.imageChanged({ image, replica, fault: null } as never, new Map([["unclean.leader.election.enable", "true"]]));

@@ -1,10 +1,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { NodeId } from "@chronik/raft-core";
 import { CorruptionError, type PartitionLog } from "@chronik/wal";
-import { type Scope, segmentFileName, type Task, TaskSlot, wait } from "@chronik/wal/internal";
+import { segmentFileName } from "@chronik/wal/internal";
 import type { CommandResult, OfferedReplica, PartitionImage, TopicImage } from "../../../metadata/index.ts";
 import { awaitsOffers, awaitsUnclean, NO_COMPLETE_DIRECTORY, tieredEndOffset } from "../../../metadata/index.ts";
-import type { Logger } from "../../../ports.ts";
+import type { Logger, Timers } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
 import { ComparisonWait } from "./comparison-wait.ts";
 import { RetainedRestore } from "./retained-restore.ts";
@@ -15,7 +15,7 @@ const OFFERED_AT_ONCE_MAX = 1000;
 
 export interface ReplicaOffersInit {
   readonly self: NodeId;
-  readonly scope: Scope;
+  readonly timers: Timers;
   readonly logger: Logger;
   /** Calls `done` once the proposal is decided and the local partitions reflect it. */
   readonly propose: (replicas: readonly OfferedReplica[], done: (result: CommandResult) => void) => void;
@@ -37,23 +37,23 @@ export class ReplicaOffers {
   /** Those of them that still have to be proposed. */
   readonly #open = new Set<Partition>();
   /** Restores that are running, or that have finished for the current election. */
-  readonly #restores = new Map<Partition, TaskSlot>();
+  readonly #restores = new Map<Partition, RetainedRestore>();
   /** The logs that are being emptied because they do not continue the tiered records. */
   readonly #resets = new Set<Partition>();
   readonly #comparisons: ComparisonWait;
-  readonly #proposals: TaskSlot;
+  #offering = false;
+  #stopped = false;
 
   constructor(init: ReplicaOffersInit) {
     this.#init = init;
     this.#comparisons = new ComparisonWait(init);
-    this.#proposals = new TaskSlot(init.scope);
   }
 
   /** Called when the partition's metadata or election settings may have changed. */
   imageChanged(partition: Partition, configs: TopicImage["configs"]): void {
     this.#comparisons.imageChanged(partition);
     if (!this.#owesOffer(partition, configs)) return this.#withdraw(partition);
-    if (this.#restores.get(partition)?.isRunning) return;
+    if (this.#restores.get(partition)?.isFinished === false) return;
     if (!this.#restores.has(partition) && this.#needsRestore(partition)) return this.#restore(partition);
     this.#enqueue(partition);
   }
@@ -94,10 +94,9 @@ export class ReplicaOffers {
   }
 
   #restore(partition: Partition): void {
-    const { scope, logger } = this.#init;
-    const restore = new TaskSlot(scope);
+    const { timers, logger } = this.#init;
+    const restore = new RetainedRestore({ replica: partition.replica, timers, logger }, () => this.#enqueue(partition));
     this.#restores.set(partition, restore);
-    restore.start(new RetainedRestore({ replica: partition.replica, logger }).run(), () => this.#enqueue(partition));
   }
 
   #enqueue(partition: Partition): void {
@@ -115,7 +114,7 @@ export class ReplicaOffers {
     }
     this.#awaited.add(partition);
     this.#open.add(partition);
-    this.#offerSoon();
+    this.#init.timers.defer(() => this.#offer());
   }
 
   #withdraw(partition: Partition): void {
@@ -130,7 +129,7 @@ export class ReplicaOffers {
   unfenced(): void {
     if (this.#awaited.size === 0) return;
     for (const partition of this.#awaited) this.#open.add(partition);
-    this.#offerSoon();
+    this.#init.timers.defer(() => this.#offer());
   }
 
   /**
@@ -175,22 +174,30 @@ export class ReplicaOffers {
     this.#comparisons.remove(partition);
   }
 
-  /** Deferred, so that the offers of one turn share a proposal. */
-  #offerSoon(): void {
-    this.#init.scope.timers.defer(() => this.#proposals.startIfIdle(this.#offer()));
+  stop(): void {
+    this.#stopped = true;
+    this.#awaited.clear();
+    this.#open.clear();
+    for (const restore of this.#restores.values()) restore.cancel();
+    this.#comparisons.stop();
   }
 
-  *#offer(): Task {
-    const { propose, logger } = this.#init;
-    while (this.#open.size > 0) {
-      const offered = [...this.#open].slice(0, OFFERED_AT_ONCE_MAX);
-      for (const partition of offered) this.#open.delete(partition);
-      const { error, message } = yield* wait<CommandResult>((done) => propose(offered.map(offerOf), done));
+  #offer(): void {
+    if (this.#offering || this.#stopped || this.#open.size === 0) return;
+    const offered = [...this.#open].slice(0, OFFERED_AT_ONCE_MAX);
+    for (const partition of offered) this.#open.delete(partition);
+    this.#offering = true;
+    this.#init.propose(offered.map(offerOf), ({ error, message }) => {
+      this.#offering = false;
       // A stale epoch means that another process has registered as this node and now makes the offers.
       if (error !== errorCodes.NONE && error !== errorCodes.STALE_BROKER_EPOCH) {
-        logger.warn("cannot report log end offsets for an unclean leader election", { error, reason: message });
+        this.#init.logger.warn("cannot report log end offsets for an unclean leader election", {
+          error,
+          reason: message,
+        });
       }
-    }
+      this.#offer();
+    });
   }
 }
 

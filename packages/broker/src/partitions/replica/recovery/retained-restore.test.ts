@@ -1,5 +1,4 @@
 import { WalError } from "@chronik/wal";
-import { Scope } from "@chronik/wal/internal";
 import { expect, it, vi } from "vitest";
 import { ManualTurns } from "../../../testing/turns.ts";
 import type { ReplicaState } from "../log/replica-state.ts";
@@ -18,7 +17,7 @@ it("waits for disk space instead of finishing with a shorter log", () => {
   };
   const replica = { log, appendAsFollower, followsRetainedCopy() {} } as unknown as ReplicaState;
   const done = vi.fn();
-  new Scope(timers).run(new RetainedRestore({ replica, logger: { warn() {} } }).run(), done);
+  new RetainedRestore({ replica, timers, logger: { warn() {} } }, done);
   timers.advance(5000);
   expect(done).not.toHaveBeenCalled();
   isFull = false;

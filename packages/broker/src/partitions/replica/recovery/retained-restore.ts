@@ -1,5 +1,5 @@
-import { type Done, type PartitionLog, type RetainedCopy, WalError } from "@chronik/wal";
-import { assert, Scope, sleep, type Task, wait } from "@chronik/wal/internal";
+import { type Done, type PartitionLog, type RetainedCopy, type TimerHandle, WalError } from "@chronik/wal";
+import { assert } from "@chronik/wal/internal";
 import type { Logger, Timers } from "../../../ports.ts";
 import { ReplicaState } from "../log/replica-state.ts";
 
@@ -10,22 +10,17 @@ const POLL_MS = 20;
 
 export interface RetainedRestoreInit {
   readonly replica: ReplicaState;
+  readonly timers: Pick<Timers, "set">;
   readonly logger: Pick<Logger, "warn">;
-}
-
-/** The outcome of one change of the log. */
-interface Change {
-  readonly copy: RetainedCopy;
-  readonly error: Error | null;
 }
 
 /** Extends a log that no replica is using with the intact batches of its retained copies. For offline repair. */
 export function restoreRetained(
   log: PartitionLog,
-  { timers, logger }: { readonly timers: Timers; readonly logger: RetainedRestoreInit["logger"] },
+  ports: Omit<RetainedRestoreInit, "replica">,
   done: () => void,
 ): void {
-  new Scope(timers).run(new RetainedRestore({ replica: new ReplicaState(log), logger }).run(), done);
+  new RetainedRestore({ ...ports, replica: new ReplicaState(log) }, done);
 }
 
 /**
@@ -38,63 +33,60 @@ export function restoreRetained(
  */
 export class RetainedRestore {
   readonly #init: RetainedRestoreInit;
+  readonly #done: () => void;
   /** Copies that cannot be read or appended. */
   readonly #rejected = new Set<RetainedCopy>();
   #source: RetainedCopy | null = null;
+  #timer: TimerHandle;
+  #state: "running" | "finished" | "canceled" = "running";
+  #hasWaited = false;
 
-  constructor(init: RetainedRestoreInit) {
+  /** Starts on a later turn. Calls `done` when no copy extends the log further and all appends are durable. */
+  constructor(init: RetainedRestoreInit, done: () => void) {
     this.#init = init;
+    this.#done = done;
+    this.#timer = init.timers.set(0, () => this.#step());
   }
 
-  /** Starts on a later turn. Ends when no copy extends the log further and all appends are durable. */
-  *run(): Task {
-    const { replica, logger } = this.#init;
-    let hasWaited = false;
-    yield* sleep(0);
-    for (;;) {
-      const retained = replica.log.state === "online" ? replica.log.retained : undefined;
-      // A failed log has just been reset, and its segments appear as a copy only once that reset has been applied. If
-      // the restore finished before then, the replica would offer a log without their records.
-      if (retained?.isPending) {
-        yield* sleep(POLL_MS);
-        continue;
-      }
-      const change = yield* wait<Change | null>((done) => this.#changeLog(retained?.copies ?? [], done));
-      if (change === null) return;
-      const { copy, error } = change;
-      const mustWait = error instanceof WalError && error.retriable;
-      if (mustWait && !hasWaited) {
-        hasWaited = true;
-        const fields = { directory: copy.directory, reason: error.message };
-        logger.warn("restoring the retained copy of a log has stalled; free some disk space", fields);
-      }
-      if (error !== null && !mustWait) this.#reject(copy, error);
-      yield* sleep(mustWait ? RETRY_MS : 0);
-    }
+  get isFinished(): boolean {
+    return this.#state === "finished";
   }
 
-  /** Makes one change from the first copy that has something to add. `done` receives null if there is none. */
-  #changeLog(copies: readonly RetainedCopy[], done: (change: Change | null) => void): void {
+  /** Stops changing the log. `done` is not called. */
+  cancel(): void {
+    this.#state = "canceled";
+    this.#timer.cancel();
+  }
+
+  #step(): void {
     const { log } = this.#init.replica;
+    const retained = log.state === "online" ? log.retained : undefined;
+    // A failed log has just been reset, and its segments appear as a copy only once that reset has been applied. If the
+    // restore finished before then, the replica would offer a log without their records.
+    if (retained?.isPending) {
+      this.#timer = this.#init.timers.set(POLL_MS, () => this.#step());
+      return;
+    }
     // An older copy may end with records that a later leader has replaced. If those were appended first, the newer copy
     // would disagree with the end of the log, and none of its records could be restored.
-    const newestFirst = copies.toSorted((one, other) => other.lastEpoch - one.lastEpoch);
+    const newestFirst = (retained?.copies ?? []).toSorted((one, other) => other.lastEpoch - one.lastEpoch);
     for (const copy of newestFirst) {
       if (this.#rejected.has(copy)) continue;
       const { logEndOffset } = log;
       try {
-        if (!this.#advance(copy, (error) => done({ copy, error }))) continue;
+        if (!this.#advance(copy, (error) => this.#stepEnded(copy, error))) continue;
       } catch (error) {
         // The log cannot take more now, for example on a full disk. If the copy were rejected for that, the replica
         // would offer a shorter log than it has, and the election could lose intact batches. So the step is retried.
-        if (error instanceof WalError && error.retriable) return done({ copy, error });
+        if (error instanceof WalError && error.retriable) return this.#stepEnded(copy, error);
         this.#reject(copy, error as Error);
         continue;
       }
       assert(log.state !== "online" || log.logEndOffset >= logEndOffset, "a restore never shortens a log");
       return;
     }
-    done(null);
+    this.#state = "finished";
+    this.#done();
   }
 
   /** Starts one change of the log. Returns false, and does not call `done`, if the copy has nothing to add. */
@@ -135,6 +127,18 @@ export class RetainedRestore {
     this.#source = copy;
     replica.appendAsFollower(batches, done);
     return true;
+  }
+
+  #stepEnded(copy: RetainedCopy, error: Error | null): void {
+    if (this.#state !== "running") return;
+    const mustWait = error instanceof WalError && error.retriable;
+    if (mustWait && !this.#hasWaited) {
+      this.#hasWaited = true;
+      const fields = { directory: copy.directory, reason: error.message };
+      this.#init.logger.warn("restoring the retained copy of a log has stalled; free some disk space", fields);
+    }
+    if (error !== null && !mustWait) this.#reject(copy, error);
+    this.#timer = this.#init.timers.set(mustWait ? RETRY_MS : 0, () => this.#step());
   }
 
   #reject(copy: RetainedCopy, error: Error): void {
