@@ -46,8 +46,10 @@ export class WorkerPool<Task extends object, Result> {
     const stopped = this.#stopped.signal;
     const thread = new Piscina<Task, Result>({
       filename: file,
-      minThreads: 1,
+      // With a minimum, an aborted thread would be replaced at once, and might load the bundle after it was deleted.
+      minThreads: 0,
       maxThreads: 1,
+      idleTimeout: Number.POSITIVE_INFINITY,
       resourceLimits: RESOURCE_LIMITS,
       // Stack traces refer to the sources instead of the bundle.
       execArgv: ["--enable-source-maps"],
