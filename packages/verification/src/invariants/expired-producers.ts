@@ -25,7 +25,10 @@ export function watchProducerExpiry(
   if (forget === undefined) return;
   const knownIds = (): ReadonlySet<number> => {
     const captured = replica.capture();
-    return captured === null ? new Set() : producerIdsIn(captured.bytes);
+    if (captured !== null) return producerIdsIn(captured.bytes);
+    // Producers expire during that wait too.
+    const active = replica.lacksEarlierProducers ? replica.activeProducers?.() : null;
+    return new Set(active?.map(({ producerId }) => producerId));
   };
   replica.forgetIdleProducers = (limits) => {
     const before = knownIds();

@@ -153,6 +153,9 @@ export interface ObservedReplica {
     readonly log: PartitionLog;
     /** Returns the producer state in Kafka's snapshot format, or null while it is not loaded. */
     capture(): { readonly bytes: Uint8Array } | null;
+    /** Whether it waits for the producers of its tiered or deleted batches. It then has no state to capture. */
+    readonly lacksEarlierProducers?: boolean;
+    activeProducers?(): readonly { readonly producerId: number }[] | null;
     /** The invariants intercept it, and never call it. */
     forgetIdleProducers?(limits: { readonly nowMs: number; readonly idleMsMax: number }): unknown;
   };
