@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,16 +8,21 @@ import { makeTemporaryDir } from "./temporary-dir.ts";
 
 test("a process that exits without removing its directory leaves nothing behind", () => {
   const parent = mkdtempSync(join(tmpdir(), "temporary-"));
-  // Other test files may have left directories too.
-  const listeners = () => process.listeners("exit").filter(({ name }) => name === "removeKept");
-  const [forgotten, removed] = [makeTemporaryDir(parent), makeTemporaryDir(parent)];
-  removed.remove();
-  expect(existsSync(forgotten.path)).toBe(true);
-  expect(listeners()).toHaveLength(1);
-  (listeners()[0] as () => void)();
+  const program = `
+    import { readdirSync } from "node:fs";
+    import { makeTemporaryDir } from ${JSON.stringify(new URL("temporary-dir.ts", import.meta.url).href)};
+    const parent = process.argv[1];
+    const before = process.listenerCount("exit");
+    makeTemporaryDir(parent).remove();
+    const listeners = process.listenerCount("exit") - before;
+    makeTemporaryDir(parent);
+    console.log(JSON.stringify({ listeners, directories: readdirSync(parent).length }));`;
+  const args = ["--conditions=source", "--input-type=module", "--eval", program, parent];
+  expect(JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" }))).toEqual({
+    listeners: 0,
+    directories: 1,
+  });
   expect(readdirSync(parent)).toEqual([]);
-  forgotten.remove();
-  expect(listeners()).toEqual([]);
   rmSync(parent, { recursive: true });
 });
 
