@@ -17,15 +17,15 @@ export interface FeatureUse {
   /** The name of the feature, for the log. */
   readonly feature: string;
   readonly level: number;
-  /** The position of the topic or resource in a request that can be validated without applying it. */
-  readonly item?: number;
+  /** The position of the topic or resource in the request. */
+  readonly item: number;
 }
 
 type FindUses<Api extends AnyApi = AnyApi> = (request: RequestOf<Api>) => FeatureUse[];
 
 const entry = <Api extends AnyApi>(api: Api, find: FindUses<Api>) => [api.key, find as FindUses] as const;
 
-/** By API key. */
+/** By API key. Each API must support `validateOnly`, and have a validator in `finalize-on-use.ts`. */
 export const FEATURE_USES: ReadonlyMap<number, FindUses> = new Map([
   entry(createTopics, ({ topics }) =>
     topics.flatMap(({ configs }, item) => configs.map((config) => topicConfigUse(config, item))),

@@ -46,7 +46,7 @@ export function finalizeOnUse(services: QuorumServices & CreationServices): (han
     const { api } = handler;
     const findUses = FEATURE_USES.get(api.key);
     if (findUses === undefined) return handler;
-    const validator = validators.find((each) => each.api.key === api.key) as Handler | undefined;
+    const validator = validators.find((each) => each.api.key === api.key) as Handler;
     return {
       api,
       handle(request, context, respond) {
@@ -56,12 +56,11 @@ export function finalizeOnUse(services: QuorumServices & CreationServices): (han
         const supported = commonLevel(quorum.supportedLevels());
         const uses = findUses(request).filter(({ level }) => featureLevel < level && level <= supported);
         if (uses.length === 0) return proceed();
-        if (validator === undefined) return raise(uses[0]!, proceed);
         const body = request as { readonly validateOnly: boolean };
         if (body.validateOnly) return validator.handle(request, context, respond);
         validator.handle({ ...body, validateOnly: true }, context, (response) => {
           const { topics, responses } = response as Validated;
-          const valid = uses.find(({ item }) => (topics ?? responses)![item!]!.errorCode === errorCodes.NONE);
+          const valid = uses.find(({ item }) => (topics ?? responses)![item]!.errorCode === errorCodes.NONE);
           if (valid === undefined) proceed();
           else raise(valid, proceed);
         });

@@ -37,12 +37,12 @@ export type Admission =
  * Invariant: a producer's batches continue in arrival order.
  */
 export class ProducedTransactions {
-  readonly #services: Pick<Services, "image" | "ports">;
+  readonly #services: Pick<Services, "ports">;
   readonly #coordinators: AddPartitions;
   /** Verifications in progress, by partition and producer. */
   readonly #verifying = new OrderedWork<string>();
 
-  constructor(services: Pick<Services, "image" | "ports">, coordinators: AddPartitions) {
+  constructor(services: Pick<Services, "ports">, coordinators: AddPartitions) {
     this.#services = services;
     this.#coordinators = coordinators;
   }
