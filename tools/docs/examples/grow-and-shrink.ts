@@ -98,7 +98,7 @@ async function checkBalance(run: Guide["run"], nodeCount: number): Promise<void>
   if (!isEven(replicas) || (nodeCount > 3 && !isEven(leaders))) throw new Error("the counts differ by more than one");
 }
 
-/** Writes consecutive numbers as a user whom an ACL allows to. */
+/** Writes consecutive numbers as a user who has an ACL for writing. */
 function startLoad(cwd: string, environment: NodeJS.ProcessEnv): Load {
   const password = readFileSync(join(cwd, "alice.password"), "utf8").trim();
   const env = userEnvironment({ ...environment, CHRONIK_SASL_PASSWORD: password });

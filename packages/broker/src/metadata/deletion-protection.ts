@@ -6,7 +6,7 @@
  * retention: the topics that are protected by default have built-in values (`internal-topics.ts`), and any other topic
  * gets a copy of the defaults when its protection is enabled.
  *
- * The checks run when a command is applied, where they cannot race with a change of the protection.
+ * The checks run when a command is applied, so that they cannot race with a change of the protection.
  */
 
 import { errorCodes } from "@chronik/kafka-protocol";

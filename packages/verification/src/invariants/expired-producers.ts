@@ -26,7 +26,7 @@ export function watchProducerExpiry(
   const knownIds = (): ReadonlySet<number> => {
     const captured = replica.capture();
     if (captured !== null) return producerIdsIn(captured.bytes);
-    // Producers expire during that wait too.
+    // Producers also expire while the replica waits for those of its tiered or deleted batches.
     const active = replica.lacksEarlierProducers ? replica.activeProducers?.() : null;
     return new Set(active?.map(({ producerId }) => producerId));
   };

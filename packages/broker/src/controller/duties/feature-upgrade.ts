@@ -66,7 +66,7 @@ export function* finalizeUpgrades(options: FeatureUpgradeOptions): Task {
   }
 }
 
-/** The state of one leadership. */
+/** Tracks a pending upgrade for as long as this node is the controller. */
 class FeatureUpgrade {
   readonly #options: FeatureUpgradeOptions;
   /** The raise that this leader has appended and not yet reported. */

@@ -3,7 +3,7 @@ import { LEVELS, type MetadataImage, PREVIOUS_RELEASE } from "../../metadata/ind
 import type { Address, PeerNetwork } from "../../ports.ts";
 import { type Introduction, sendIntroduction } from "./peer-requests.ts";
 
-/** Whether the stored metadata must be migrated, which no node of an earlier release may take part in. */
+/** Whether an existing cluster's feature level is below the lowest at which this version runs. */
 export function needsMigration({ nodes, featureLevel }: MetadataImage): boolean {
   return nodes.size > 0 && featureLevel < LEVELS.oldest;
 }
