@@ -187,9 +187,6 @@ importers:
 
   .:
     dependencies:
-      '@node-rs/crc32':
-        specifier: 1.10.8
-        version: 1.10.8
       commander:
         specifier: 15.1.0
         version: 15.1.0
@@ -341,9 +338,6 @@ importers:
 
   apps/server:
     dependencies:
-      '@node-rs/crc32':
-        specifier: 1.10.8
-        version: 1.10.8
       commander:
         specifier: 15.1.0
         version: 15.1.0
@@ -690,10 +684,6 @@ importers:
         version: 4.7.4
 
   packages/crc32c:
-    dependencies:
-      '@node-rs/crc32':
-        specifier: 1.10.8
-        version: 1.10.8
     devDependencies:
       '@chronik/testkit':
         specifier: workspace:^
@@ -1014,9 +1004,6 @@ importers:
       '@chronik/wal':
         specifier: workspace:^
         version: link:../packages/wal
-      '@node-rs/crc32':
-        specifier: 1.10.8
-        version: 1.10.8
       kafkajs:
         specifier: 2.2.4
         version: 2.2.4
@@ -5139,6 +5126,7 @@ snapshots:
       '@node-rs/crc32-win32-arm64-msvc': 1.10.8
       '@node-rs/crc32-win32-ia32-msvc': 1.10.8
       '@node-rs/crc32-win32-x64-msvc': 1.10.8
+    optional: true
 
   '@opentelemetry/api-config@0.303.0': {}
 

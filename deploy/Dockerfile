@@ -18,7 +18,7 @@ FROM node:26-slim AS install
 COPY --from=pack /packed /packed
 RUN npm install --global --prefix /opt/chronik --ignore-scripts --no-audit --no-fund /packed/chronik-*.tgz
 WORKDIR /opt/chronik/lib/node_modules/chronik
-RUN node --require @node-rs/crc32 --require lz4-napi --require snappy --eval 0
+RUN node --require lz4-napi --require snappy --eval 0
 
 FROM node:26-slim
 COPY --from=install /opt/chronik /opt/chronik

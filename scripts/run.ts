@@ -83,11 +83,6 @@ const benchmarks: Record<string, Benchmark> = {
     file: "tools/bench/node/fetch.ts",
     source: true,
   },
-  crc32c: {
-    what: "Compare the speed of the checksum with @node-rs/crc32",
-    file: "tools/bench/node/crc32c.ts",
-    source: true,
-  },
   embed: {
     what: "Measure the startup time and idle footprint of an embedded node",
     package: "@chronik/server",

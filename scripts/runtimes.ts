@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { root } from "./bootstrap.mjs";
 
 /** The minimum that `engines` states, and the latest release. */
-export const NODE_VERSIONS = ["26.1.0", "26.15.1"];
+export const NODE_VERSIONS = ["26.14.0", "26.15.1"];
 /** The Node.js for Windows that runs under Wine. */
 export const WINE_NODE_VERSION = "26.15.0";
 export const BUN_VERSION = "1.5.0";

@@ -73,8 +73,6 @@ async function writeSdks(): Promise<void> {
     outdir: "dist",
     outExtension: { ".js": ".cjs" },
     conditions: ["source"],
-    // The native CRC-32C is loaded relative to the module.
-    define: { "import.meta.url": "__filename" },
     bundle: true,
     minify: true,
     format: "cjs",

@@ -1,4 +1,3 @@
-import { crc32c as crc32cNative } from "@node-rs/crc32";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { crc32c } from "./index.ts";
@@ -25,26 +24,26 @@ describe("crc32c", () => {
   test.each(vectors)("RFC 3720: %s", (_name, bytes, crc) => {
     expect(crc32c(bytes)).toBe(crc);
     expect(crc32cSlicing(bytes, 0)).toBe(crc);
-    expect(crc32cNative(bytes)).toBe(crc);
   });
 
-  test("the native and the JavaScript implementation agree on any input and seed", () => {
+  test("Node.js and the JavaScript implementation agree on any input and seed", () => {
     fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 700 }), fc.nat({ max: 0xffffffff }), (bytes, seed) => {
-        const expected = crc32cNative(bytes, seed);
-        expect(crc32cSlicing(bytes, seed)).toBe(expected);
-        expect(crc32c(bytes, seed)).toBe(expected);
+      fc.property(fc.uint8Array({ maxLength: 700, size: "max" }), fc.nat({ max: 0xffffffff }), (bytes, seed) => {
+        expect(crc32c(bytes, seed)).toBe(crc32cSlicing(bytes, seed));
       }),
     );
   });
 
-  test("they agree at every length around the native threshold", () => {
-    const bytes = Uint8Array.from({ length: 220 }, (_, i) => i * 31);
-    for (let length = 180; length <= bytes.length; length++) {
-      const part = bytes.subarray(0, length);
-      expect(crc32c(part, 7)).toBe(crc32cSlicing(part, 7));
-      expect(crc32c(part, 7)).toBe(crc32cNative(part, 7));
-    }
+  test("an empty input returns the seed, even if it has no memory", () => {
+    expect(crc32c(new Uint8Array(new ArrayBuffer(0)), 7)).toBe(7);
+  });
+
+  test("accepts a seed that was read as a signed integer", () => {
+    expect(crc32c(ascii("a"), 0xe3069283 | 0)).toBe(crc32c(ascii("123456789a")));
+  });
+
+  test("reads shared memory", () => {
+    expect(crc32c(new Uint8Array(new SharedArrayBuffer(40), 3, 32))).toBe(0x8a9136aa);
   });
 
   test("a seed continues the CRC of the preceding bytes", () => {

@@ -8,6 +8,6 @@ export function requireNode(versions: Readonly<Record<string, string | undefined
   const { node, bun, deno } = versions;
   if (bun !== undefined || deno !== undefined) return;
   const [major = 0, minor = 0] = `${node}`.split(".").map(Number);
-  if (major < 26 || (major === 26 && minor < 1))
-    throw new Error(`Chronik needs Node.js 26.1 or newer; this is ${node}`);
+  if (major < 26 || (major === 26 && minor < 14))
+    throw new Error(`Chronik needs Node.js 26.14 or newer; this is ${node}`);
 }

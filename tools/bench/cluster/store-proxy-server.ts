@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from "node:http";
 import { Transform, type Writable } from "node:stream";
-import { crc32c } from "@node-rs/crc32";
+import { crc32c } from "../../../packages/crc32c/src/index.ts";
 
 export const FAULTS = ["slowDown", "internalError", "reset", "resetInBody"] as const;
 export type Fault = (typeof FAULTS)[number];

@@ -4,7 +4,6 @@ import type { Logger } from "@chronik/broker";
 
 /** The native libraries, with the package prefix of their per-platform binaries and their purpose. */
 const NATIVE_PARTS = {
-  "@node-rs/crc32": { binaries: "@node-rs/crc32", what: "checksums" },
   snappy: { binaries: "@napi-rs/snappy", what: "snappy compression" },
   "lz4-napi": { binaries: "@antoniomuso/lz4-napi", what: "lz4 compression" },
 } as const;

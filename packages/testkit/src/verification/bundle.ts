@@ -1,8 +1,6 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
 import { type InjectedBug, injectBug } from "./inject-bug.ts";
 
@@ -44,7 +42,7 @@ export async function bundle(program: string, options: BundleOptions = {}): Prom
       conditions: ["source"],
       sourcemap: "inline",
       sourcesContent: false,
-      plugins: [nativeModules, ...editing(options)],
+      plugins: editing(options),
       logLevel: "silent",
     });
   } catch (error) {
@@ -53,17 +51,6 @@ export async function bundle(program: string, options: BundleOptions = {}): Prom
   }
   return { file, remove };
 }
-
-/** Native modules are not bundled. The bundle imports them by absolute path. */
-const nativeModules: Plugin = {
-  name: "native modules",
-  setup({ onResolve }) {
-    onResolve({ filter: /^@node-rs\// }, ({ path, resolveDir }) => {
-      const found = createRequire(join(resolveDir, "importer.js")).resolve(path);
-      return { path: pathToFileURL(found).href, external: true };
-    });
-  },
-};
 
 function editing({ bug, openFields = false }: BundleOptions): Plugin[] {
   if (bug === undefined && !openFields) return [];
