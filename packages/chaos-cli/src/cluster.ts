@@ -157,9 +157,18 @@ export class Cluster extends ClusterUnderTest {
     return nodes;
   }
 
+  /**
+   * Returns the id of the node's latest process, or undefined if it has had none.
+   *
+   * @internal
+   */
+  pid(nodeId: number): number | undefined {
+    return this.#processes.get(nodeId)?.pid;
+  }
+
   /** Returns the resource usage of the node's current process, or undefined if it is unavailable. */
   usage(nodeId: number): ProcessUsage | undefined {
-    const pid = this.#processes.get(nodeId)?.pid;
+    const pid = this.pid(nodeId);
     return pid === undefined ? undefined : readProcessUsage(pid);
   }
 

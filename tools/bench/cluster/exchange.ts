@@ -1,12 +1,21 @@
-import { connect } from "node:net";
+import { once } from "node:events";
+import { connect, type OnReadOpts, type Socket } from "node:net";
+import { connect as connectTls } from "node:tls";
 
 /** Enough to keep both sides busy. */
 const IN_FLIGHT = 4;
 const READ_BYTES = 256 * 1024;
+/** Fixed, so that all servers do the same work. */
+const CIPHER = "TLS_AES_256_GCM_SHA384";
 
 export interface Endpoint {
   readonly host: string;
   readonly port: number;
+}
+
+export interface Listener extends Endpoint {
+  /** The certificate of the CA that signed the certificate of a TLS listener. */
+  readonly ca?: string;
 }
 
 /** An endless source of encoded requests. */
@@ -14,9 +23,17 @@ export interface Requests {
   next(): Buffer;
 }
 
+/** Resolves when the connection is open, after any TLS handshake. */
+export async function openSocket(listener: Listener, onread?: OnReadOpts): Promise<Socket> {
+  const options = { ...listener, ...(onread && { onread }) };
+  const socket = listener.ca === undefined ? connect(options) : connectTls({ ...options, ciphers: CIPHER });
+  await once(socket, listener.ca === undefined ? "connect" : "secureConnect");
+  return socket.setNoDelay(true);
+}
+
 /** Keeps several requests in flight while `shouldContinue` returns true. @throws Error if the connection breaks. */
-export function exchange(
-  { host, port }: Endpoint,
+export async function exchange(
+  listener: Listener,
   requests: Requests,
   shouldContinue: (requestCount: number) => boolean,
 ): Promise<{ sent: number; received: number }> {
@@ -32,8 +49,8 @@ export function exchange(
   };
   // Reuse one buffer. Otherwise Node.js allocates per chunk, which costs the client more than sending costs the server.
   const onread = { buffer: Buffer.alloc(READ_BYTES), callback: receive };
-  const socket = connect({ host, port, onread });
   let send = () => {};
+  const socket = await openSocket(listener, onread);
   const done = new Promise<typeof bytes>((resolve, reject) => {
     send = () => {
       for (; inFlight < IN_FLIGHT && shouldContinue(count); inFlight++, count++) {
@@ -43,9 +60,9 @@ export function exchange(
       }
       if (inFlight === 0) resolve(bytes);
     };
-    socket.once("connect", () => send());
     socket.on("error", reject);
     socket.on("close", () => reject(new Error("the server closed a connection")));
+    send();
   });
   return done.finally(() => socket.destroy());
 }

@@ -1,9 +1,7 @@
-import { once } from "node:events";
-import { connect, type OnReadOpts, type Socket } from "node:net";
-import { connect as connectTls } from "node:tls";
+import type { Socket } from "node:net";
 import { fetch, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import { decodeResponse, encodeRequest } from "../../../packages/chaos-cli/src/wire.ts";
-import type { Endpoint } from "./exchange.ts";
+import { type Listener, openSocket } from "./exchange.ts";
 
 export const FETCH = { api: fetch, version: 11 };
 const MIB = 1024 * 1024;
@@ -11,13 +9,6 @@ const MIB = 1024 * 1024;
 const LIMITS = { maxWaitMs: 500, minBytes: 1, maxBytes: 50 * MIB, isolationLevel: 0 };
 const PARTITION_BYTES_MAX = MIB;
 const RESPONSE_BYTES_MAX = LIMITS.maxBytes + 2 * MIB;
-/** Fixed, so that all servers do the same work. */
-const CIPHER = "TLS_AES_256_GCM_SHA384";
-
-export interface Listener extends Endpoint {
-  /** The certificate of the CA that signed the certificate of a TLS listener. */
-  readonly ca?: string;
-}
 
 export interface Position {
   readonly partition: number;
@@ -25,14 +16,6 @@ export interface Position {
 }
 
 type FetchedPartitions = ResponseOf<typeof fetch>["responses"][number]["partitions"];
-
-/** Resolves when the connection is open, after any TLS handshake. */
-export async function openSocket(listener: Listener, onread?: OnReadOpts): Promise<Socket> {
-  const options = { ...listener, ...(onread && { onread }) };
-  const socket = listener.ca === undefined ? connect(options) : connectTls({ ...options, ciphers: CIPHER });
-  await once(socket, listener.ca === undefined ? "connect" : "secureConnect");
-  return socket.setNoDelay(true);
-}
 
 export function encodeFetch(topic: string, positions: readonly Position[]): Buffer {
   const partitions = positions.map((position) => ({ ...position, partitionMaxBytes: PARTITION_BYTES_MAX }));

@@ -10,6 +10,15 @@ export function cpuMsOf(pids: readonly (number | undefined)[]): number {
   return sumOf(pids, (pid) => usageOf(pid)?.cpuMs);
 }
 
+/** Returns the total CPU time of the main threads of the processes, or NaN if unavailable. */
+export function mainThreadMsOf(pids: readonly (number | undefined)[]): number {
+  return sumOf(pids, (pid) => {
+    // The id of the main thread is that of its process.
+    const stat = `/proc/${pid}/task/${pid}/stat`;
+    return existsSync(stat) ? parseProcessUsage(readFileSync(stat, "utf8"), "").cpuMs : undefined;
+  });
+}
+
 /** Returns a function that reports the total CPU time of the JIT compiler threads of JVMs (NaN if unavailable). */
 export function watchCompilerThreads(pids: readonly (number | undefined)[]): () => number {
   // A JVM ends surplus compiler threads, whose time must stay in the total.

@@ -10,11 +10,13 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { findChronik } from "../../../packages/chaos-cli/src/chronik-command.ts";
 import { exitWithUsageError, inTempDir, parseFlags, positiveInteger } from "../../command.ts";
+import { buildRelease } from "../../compat/upgrade/builds.ts";
+import { PREVIOUS_RELEASE, RELEASES } from "../../compat/upgrade/releases.ts";
 import { kafkaVersion } from "../../servers/kafka-node.ts";
 import { ENVIRONMENT_TEXT } from "../shared/output.ts";
-import { CASES, type Case } from "./kafka/cases.ts";
+import { CASES, type Case, SUITES } from "./kafka/cases.ts";
 import { listCaveats } from "./kafka/caveats.ts";
-import { measureCases } from "./kafka/clusters.ts";
+import { measureCases, OPTIONAL } from "./kafka/clusters.ts";
 import { plotLatency } from "./kafka/latency-plot.ts";
 import type { Results } from "./kafka/results.ts";
 import { formatTable } from "./kafka/table.ts";
@@ -28,9 +30,16 @@ describes the method.
   --kafka-libs <dir>         Apache Kafka's jars, which need Java 25 (see docs/internals/client-checks.md).
                              Without them, Kafka and the case that uses its producer are skipped
   --python <program>         Python with the confluent-kafka package, for the open-loop case
-  --baseline <chronik.js>    Also measure this build of Chronik. Each row shows the ratio to it
+  --baseline <build>         Also measure this chronik.js, or the release with this commit, such as ${PREVIOUS_RELEASE.commit},
+                             which is built from the git history. Each row shows the ratio to it
+  --suite <name>             Run only these cases (repeatable):
+                               cores    the event loop's share, rates, CPU time and latency, with prebuilt requests
+                               general  fan-out, other clients, a light load and an idle cluster
   --only <text>              Run only cases whose name contains this text (repeatable), such as JSON, LZ4, fetched
                              or "3 nodes"
+  --without <contender>      Leave out one of ${OPTIONAL.join(", ")} (repeatable)
+  --set <name=value>         A setting for the nodes of this checkout (repeatable)
+  --quick                    One warm-up turn, one round of 2 s and no variants. Too short for Kafka's JVM to settle
   --seconds <n>              Duration of each turn, except that of the open-loop case (default 4)
   --rounds <n>               Measured rounds (default 3)
   --warm-up-seconds <n>      A server that does not settle in this time gets no figure in that case (default 300)
@@ -47,19 +56,35 @@ const { values } = parseFlags(HELP, {
     "kafka-libs": { type: "string" },
     python: { type: "string" },
     baseline: { type: "string" },
+    suite: { type: "string", multiple: true, default: [...SUITES] },
     only: { type: "string", multiple: true, default: [""] },
-    seconds: { type: "string", default: "4" },
-    rounds: { type: "string", default: "3" },
+    without: { type: "string", multiple: true, default: [] },
+    set: { type: "string", multiple: true, default: [] },
+    quick: { type: "boolean", default: false },
+    seconds: { type: "string" },
+    rounds: { type: "string" },
     "warm-up-seconds": { type: "string", default: "300" },
     "latency-plot": { type: "string" },
   },
 });
+
+/** Exits if a value of the flag is not one of the choices. */
+function choose<Choice extends string>(flag: string, given: string[], choices: readonly Choice[]): Set<Choice> {
+  const reject = (text: string) => exitWithUsageError(`--${flag} must be one of ${choices.join(", ")}, not "${text}"`);
+  return new Set(given.map((text) => choices.find((choice) => choice === text) ?? reject(text)));
+}
+
+const suites = choose("suite", values.suite, SUITES);
+const release = RELEASES.find(({ commit }) => commit === values.baseline);
+const givenBuild = values.baseline === undefined || release !== undefined ? undefined : findChronik(values.baseline);
 const options = {
   libs: values["kafka-libs"],
   python: values.python,
-  baseline: values.baseline === undefined ? undefined : findChronik(values.baseline),
-  seconds: positiveInteger("seconds", values.seconds),
-  rounds: positiveInteger("rounds", values.rounds),
+  ownSettings: values.set,
+  without: choose("without", [...values.without, ...(values.quick ? ["variants"] : [])], OPTIONAL),
+  isQuick: values.quick,
+  seconds: positiveInteger("seconds", values.seconds ?? (values.quick ? "2" : "4")),
+  rounds: positiveInteger("rounds", values.rounds ?? (values.quick ? "1" : "3")),
   warmUpSeconds: positiveInteger("warm-up-seconds", values["warm-up-seconds"]),
 };
 const notes = [
@@ -67,10 +92,15 @@ const notes = [
   options.libs === undefined
     ? "Skipped: Apache Kafka (requires --kafka-libs)"
     : `Apache Kafka ${kafkaVersion(options.libs)}`,
+  "A ceiling is calculated from the CPU time per GB and the event loop's share of it, and was not measured",
 ];
+if (values.baseline !== undefined) notes.push(`Baseline: ${values.baseline}`);
+if (values.set.length > 0) notes.push(`Settings of Chronik: ${values.set.join(", ")}`);
+if (values.quick) notes.push("Warning: in a quick run, the servers have not settled");
 
 const cases: Case[] = [];
 for (const each of CASES.filter(({ name }) => values.only.some((text) => name.includes(text)))) {
+  if (!suites.has(each.suite)) continue;
   if (each.needs === undefined || options[each.needs] !== undefined) cases.push(each);
   else notes.push(`Skipped: ${each.name} (requires ${TOOL_FLAGS[each.needs]})`);
 }
@@ -92,11 +122,12 @@ function report(groups: readonly Results[]): void {
 }
 
 await inTempDir({ name: "bench" }, async (parent, signal) => {
+  const baseline = release === undefined ? givenBuild : (await buildRelease(release, parent)).command;
   const groups: Results[] = [];
   try {
     for (const [nodes, own] of Map.groupBy(cases, (each) => each.nodes)) {
       const directory = join(parent, `${nodes}`);
-      groups.push(await measureCases(own, { ...options, nodes, directory, signal }));
+      groups.push(await measureCases(own, { ...options, baseline, nodes, directory, signal }));
       rmSync(directory, { recursive: true });
     }
   } finally {

@@ -1,15 +1,16 @@
 /* The loads of the comparison with Apache Kafka, each with its lines in the table. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { fetchTopicMetadata } from "../../../../packages/chaos-cli/src/metadata.ts";
-import type { Endpoint } from "../exchange.ts";
+import { sumOf } from "../figures.ts";
 import { CODECS, type Codec, JSON_TOPIC, produceCompressed } from "./compressed.ts";
-import { CHRONIK, type Contender, KAFKA, type Variant } from "./contenders.ts";
+import { CHRONIK, type Contender, endpointOf, KAFKA, listenerOf, type Variant } from "./contenders.ts";
 import { runFanOut } from "./fan-out.ts";
+import { findLeaders, groupByLeader, type Topic } from "./leaders.ts";
 import type { Figure, Line } from "./lines.ts";
+import { requireAppended } from "./offsets.ts";
 import { type Latency, runOpenLoop } from "./open-loop.ts";
 import { PACED_RECORD_BYTES, sendPaced } from "./paced.ts";
 import { runPerfTool } from "./perf-tool.ts";
-import { prebuiltRequest, RECORD_BYTES, sendPrebuilt } from "./prebuilt.ts";
+import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendInRotation } from "./prebuilt.ts";
 import { prebuiltFetches, sendFetches, writeRecordsToFetch } from "./prebuilt-fetches.ts";
 import { DISK, FLOOR } from "./references.ts";
 
@@ -26,14 +27,17 @@ export interface BenchContext extends Tools {
   readonly signal: AbortSignal;
 }
 
+export const SUITES = ["cores", "general"] as const;
+
 export interface Case {
   readonly name: string;
+  readonly suite: (typeof SUITES)[number];
   readonly nodes: 1 | 3;
   /** The unit of a result's value. */
   readonly unit: "MB/s" | "ms p99" | "CPU s/GB" | "% of a core";
   readonly lines: readonly Line[];
   /** Created in advance, with a replica on each node. */
-  readonly topic: { readonly name: string; readonly partitions: number };
+  readonly topic: Topic;
   /** The simplest durable program for this load. It is measured in turn with the servers. */
   readonly reference?: typeof DISK | typeof FLOOR;
   readonly variant?: Variant;
@@ -68,56 +72,87 @@ const COLLECTOR: Line = ["collector, % of CPU", ["≤", 5]];
 const UNAFFECTED_BY_IDLE: Line = ["MB/s", ["≥", 0.9, CHRONIK, IDLE_PARTITIONS.name]];
 const withinFloor = (figure: Figure, bound: number): Line => [figure, ["≤", bound, FLOOR]];
 
+/** The event loop's share of the CPU time, and the rate that it would allow on a larger host. */
+function scaling(percentMax: number): Line[] {
+  return [["event loop, % of CPU", ["≤", percentMax]], ["calculated ceiling on 8 cores, MB/s"]];
+}
+
+function producingAgainstKafka(cpuRatioMax: number): Line[] {
+  return [
+    ["MB/s", ["≥", 1, KAFKA], ["≥", 0.95, DISK]],
+    ["CPU s/GB", ["≤", cpuRatioMax, KAFKA]],
+  ];
+}
+
 function fanOut(name: string, { hasTls, cpuRatioMax }: { hasTls: boolean; cpuRatioMax: number }): Case {
   const topic = { name: "fan-out", partitions: 1 };
   return {
     name,
+    suite: "general",
     hasTls,
     topic,
     nodes: 1,
     unit: "CPU s/GB",
     lines: [["CPU s per GB delivered", ["≤", cpuRatioMax, KAFKA]], ["median, ms"], ["p99, ms"], COLLECTOR],
     run: async (server, { seconds, signal }) => {
-      const { tls, cpuMs } = server;
-      const endpoint = hasTls ? { host: tls!.host, port: tls!.port, ca: tls!.ca } : endpointOf(server);
+      const { cpuMs } = server;
+      const endpoint = listenerOf(server, hasTls);
       const { bytes, latency, ...used } = await runFanOut({ endpoint, topic: topic.name, seconds, cpuMs, signal });
       return { value: used.cpuMs / 1000 / (bytes / 1e9), bytes, latency };
     },
   };
 }
 
-/** Each request has one batch for each partition. */
-function prebuilt(name: string, shape: { partitions: number; batchBytes: number }, lines: readonly Line[]): Case {
-  const topic = { name: `prebuilt-${shape.partitions}-${shape.batchBytes}`, partitions: shape.partitions };
+interface PrebuiltShape {
+  readonly partitions: number;
+  readonly batchBytes: number;
+  readonly nodes?: 1 | 3;
+  readonly hasTls?: boolean;
+}
+
+/** Each request has one batch for each partition that its node leads. */
+function prebuilt(name: string, shape: PrebuiltShape, lines: readonly Line[]): Case {
+  const { batchBytes, nodes = 1, hasTls = false } = shape;
+  const topic = { name: `prebuilt-${shape.partitions}-${batchBytes}`, partitions: shape.partitions };
   return {
     name,
+    suite: "cores",
     topic,
-    nodes: 1,
+    nodes,
+    hasTls,
     unit: "MB/s",
     lines: [...lines, COLLECTOR],
     reference: DISK,
     run: async (server, { seconds }) => {
-      const partitions = Array.from({ length: shape.partitions }, (_, index) => index);
-      const request = prebuiltRequest(topic.name, { ...shape, partitions });
-      const bytesPerS = await sendPrebuilt(endpointOf(server), request, seconds);
-      return { value: bytesPerS / 1e6, bytes: bytesPerS * seconds };
+      const leaders = await groupByLeader(server, topic);
+      return requireAppended(endpointOf(server), topic.name, async () => {
+        const sending = Array.from(leaders, async ([nodeId, partitions]) => {
+          const request = prebuiltRequest(topic.name, { partitions, batchBytes });
+          const sent = await sendInRotation(listenerOf(server, hasTls, nodeId), [request], seconds, CONNECTIONS);
+          return { ...sent, records: (sent.bytes / request.length) * partitions.length * (batchBytes / RECORD_BYTES) };
+        });
+        const byNode = await Promise.all(sending);
+        const total = (key: keyof (typeof byNode)[number]) => sumOf(byNode, (sent) => sent[key]);
+        return { value: total("bytesPerS") / 1e6, bytes: total("bytes"), records: total("records") };
+      });
     },
   };
 }
 
 /** Reads the topic of another case from the page cache, with prebuilt fetches that cost the client almost nothing. */
-function fetching({ name, topic }: Case): Case {
+function fetching({ name, topic, hasTls = false }: Case, lines: readonly Line[]): Case {
   return {
     name: `${name} fetched, just written`,
+    suite: "cores",
     topic,
     nodes: 1,
+    hasTls,
     unit: "MB/s",
-    lines: [["MB/s", ["≥", 0.8, KAFKA]], UNAFFECTED_BY_IDLE, COLLECTOR],
-    variant: IDLE_PARTITIONS,
+    lines: [...lines, ["CPU s/GB"], ...scaling(25), COLLECTOR],
     prepare: (server) => writeRecordsToFetch(endpointOf(server), topic.name, topic.partitions),
     run: async (server, { seconds }) => {
-      const endpoint = endpointOf(server);
-      const { bytes, bytesPerS } = await sendFetches(endpoint, await prebuiltFetches(endpoint, topic.name), seconds);
+      const fetches = await prebuiltFetches(endpointOf(server), topic.name);
+      const { bytes, bytesPerS } = await sendFetches(listenerOf(server, hasTls), fetches, seconds);
       return { value: bytesPerS / 1e6, bytes };
     },
   };
@@ -126,12 +161,13 @@ function fetching({ name, topic }: Case): Case {
 function json(codec: Codec): Case {
   return {
     name: `1 node, requests of 4 x 500 JSON events in ${codec}`,
+    suite: "cores",
     topic: JSON_TOPIC,
     nodes: 1,
     unit: "MB/s",
-    lines: [["MB/s", ["≥", 1, KAFKA]], ["CPU µs per record", ["≤", 0.8, KAFKA]], COLLECTOR],
+    lines: [...producingAgainstKafka(0.9), ["CPU µs per record"], ...scaling(15), COLLECTOR],
     reference: DISK,
-    run: (server, { seconds }) => produceCompressed(endpointOf(server), codec, seconds),
+    run: (server, { seconds }) => produceCompressed(endpointOf(server), JSON_TOPIC.name, codec, seconds),
   };
 }
 
@@ -140,13 +176,14 @@ const PACED_TOPIC = { name: "paced", partitions: 12 } as const;
 function paced(name: string, requestsPerS: number | null, lines: readonly Line[]): Case {
   return {
     name,
+    suite: "cores",
     topic: PACED_TOPIC,
     nodes: 3,
     unit: "ms p99",
     lines: [...lines, COLLECTOR],
     reference: FLOOR,
     run: async (server, { seconds, signal }) => {
-      const leaders = await findPacedLeaders(server);
+      const leaders = (await findLeaders(server, PACED_TOPIC)).map((nodeId) => endpointOf(server, nodeId));
       const { requests, latency } = await sendPaced({
         topic: PACED_TOPIC.name,
         leaders,
@@ -159,26 +196,12 @@ function paced(name: string, requestsPerS: number | null, lines: readonly Line[]
   };
 }
 
-/** Returns the leader of each partition. */
-async function findPacedLeaders(server: Contender): Promise<Endpoint[]> {
-  const { name: topic, partitions: length } = PACED_TOPIC;
-  // Every node of the floor accepts every partition.
-  if (server.name === FLOOR) {
-    return Array.from({ length }, (_, partition) => endpointOf(server, partition % server.bootstrapServers.length));
-  }
-  const { partitions } = await fetchTopicMetadata(endpointOf(server), { topic, timeoutMs: 10_000 });
-  return Array.from({ length }, (_, index) => {
-    const leader = partitions.find(({ partition }) => partition === index)?.leader ?? -1;
-    if (leader < 0) throw new Error(`partition ${index} of ${topic} has no leader`);
-    return endpointOf(server, leader - 1);
-  });
-}
-
 /** @param recordsPerS The expected rate, which determines the number of records. */
 function producerPerformance(recordsPerS: number): Case {
   const topic = { name: "producer-performance", partitions: 12 };
   return {
     name: "3 nodes, ProducerPerformance, 1,000 B",
+    suite: "general",
     topic,
     nodes: 3,
     unit: "MB/s",
@@ -199,6 +222,7 @@ function openLoop(name: string, recordsPerS: number): Case {
   const recordBytes = 1024;
   return {
     name,
+    suite: "general",
     topic,
     nodes: 3,
     unit: "ms p99",
@@ -215,6 +239,7 @@ function openLoop(name: string, recordsPerS: number): Case {
 
 const IDLE: Case = {
   name: "3 nodes, idle",
+  suite: "general",
   topic: PACED_TOPIC,
   nodes: 3,
   unit: "% of a core",
@@ -226,13 +251,21 @@ const IDLE: Case = {
   },
 };
 
-const MEDIUM_BATCHES = prebuilt("1 node, requests of 12 x 64 KB", { partitions: 12, batchBytes: 64_000 }, [
-  ["MB/s", ["≥", 0.9, DISK]],
+const MEDIUM = { partitions: 12, batchBytes: 64_000 };
+const MEDIUM_BATCHES = prebuilt("1 node, requests of 12 x 64 KB", MEDIUM, [
+  ...producingAgainstKafka(0.5),
+  ...scaling(25),
   UNAFFECTED_BY_IDLE,
-  ["CPU s/GB", ["≤", 4]],
 ]);
 const SMALL_BATCHES = prebuilt("1 node, requests of 12 x 16 KB", { partitions: 12, batchBytes: 16_000 }, [
+  ...producingAgainstKafka(0.5),
+  ...scaling(25),
   ["MB/s", ["≥", 1.5, CHRONIK, TMPFS_JOURNAL.name]],
+]);
+const TLS_BATCHES = prebuilt("1 node, TLS, requests of 12 x 64 KB", { ...MEDIUM, hasTls: true }, [
+  ["MB/s"],
+  ["CPU s/GB"],
+  ...scaling(25),
 ]);
 
 export const CASES: readonly Case[] = [
@@ -240,30 +273,31 @@ export const CASES: readonly Case[] = [
   fanOut("1 node, fan-out to 5 consumers, plaintext", { hasTls: false, cpuRatioMax: 1 }),
   fanOut("1 node, fan-out to 5 consumers, TLS", { hasTls: true, cpuRatioMax: 0.7 }),
   prebuilt("1 node, requests of one 1 MB batch", { partitions: 1, batchBytes: 1_000_000 }, [
-    ["MB/s", ["≥", 0.95, DISK]],
+    ...producingAgainstKafka(0.5),
+    ...scaling(15),
   ]),
   { ...MEDIUM_BATCHES, variant: IDLE_PARTITIONS },
-  fetching(MEDIUM_BATCHES),
+  { ...fetching(MEDIUM_BATCHES, [["MB/s", ["≥", 0.8, KAFKA]], UNAFFECTED_BY_IDLE]), variant: IDLE_PARTITIONS },
+  TLS_BATCHES,
+  fetching(TLS_BATCHES, [["MB/s"]]),
   { ...SMALL_BATCHES, variant: TMPFS_JOURNAL },
   ...CODECS.map(json),
   // A cold JVM cannot sustain the fixed rates, so the case that waits for each response goes first.
   paced("3 nodes, one request at a time", null, [
-    withinFloor("median, ms", 1.7),
+    withinFloor("median, ms", 1.3),
     withinFloor("CPU ms per request", 1.7),
   ]),
   paced("3 nodes, 2,000 requests/s", 2000, [withinFloor("median, ms", 2), withinFloor("p99, ms", 2)]),
-  paced("3 nodes, 500 requests/s", 500, [
-    withinFloor("median, ms", 1.5),
-    withinFloor("p99, ms", 1.5),
-    withinFloor("CPU ms per request", 1.5),
-  ]),
+  {
+    ...paced("3 nodes, 500 requests/s", 500, [
+      withinFloor("median, ms", 1.5),
+      withinFloor("p99, ms", 1.5),
+      withinFloor("CPU ms per request", 1.5),
+    ]),
+    suite: "general",
+  },
+  prebuilt("3 nodes, requests of 4 x 64 KB", { ...MEDIUM, nodes: 3 }, [["MB/s"], ["CPU s/GB"], ...scaling(30)]),
   producerPerformance(50_000),
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000),
   IDLE,
 ];
-
-/** @param index The node's id minus one. */
-function endpointOf({ bootstrapServers }: Contender, index = 0): Endpoint {
-  const [host, port] = bootstrapServers[index]!.split(":");
-  return { host: host!, port: Number(port) };
-}

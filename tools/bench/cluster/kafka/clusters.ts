@@ -15,29 +15,38 @@ const JOURNAL_BYTES_MAX = 2e9;
 /** Short retention, so that the disk does not fill up. */
 const TOPIC_CONFIGS = ["segment.bytes", "retention.bytes"].map((name) => ({ name, value: `${64 * 1024 * 1024}` }));
 
+/** The contenders that a run can leave out. */
+export const OPTIONAL = ["kafka", DISK, FLOOR, "variants"] as const;
+
 export interface MeasureOptions extends Schedule {
   readonly directory: string;
   /** The number of nodes of every case. */
   readonly nodes: number;
   readonly baseline: Command | undefined;
+  /** Further settings of this checkout's nodes, each as name=value. */
+  readonly ownSettings: readonly string[];
+  readonly without: ReadonlySet<(typeof OPTIONAL)[number]>;
 }
 
 /** Measures the cases on one cluster of each broker. */
 export async function measureCases(cases: readonly Case[], context: MeasureOptions): Promise<Results> {
-  const { directory, nodes, baseline, libs, signal } = context;
+  const { directory, nodes, baseline, ownSettings, without, libs, signal } = context;
   const settings = [
     `offsets.topic.replication.factor=${nodes}`,
     "log.retention.check.interval.ms=1000",
     "log.segment.delete.delay.ms=1000",
   ];
   const options = { directory, nodes, settings, hasTls: cases.some((each) => each.hasTls), signal };
+  const ownOptions = { ...options, settings: [...settings, ...ownSettings] };
   await using running = new AsyncDisposableStack();
-  const brokers = [running.use(await startChronik(CHRONIK, options))];
+  const brokers = [running.use(await startChronik(CHRONIK, ownOptions))];
   if (baseline !== undefined) brokers.push(running.use(await startChronik(BASELINE, options, baseline)));
-  if (libs !== undefined) brokers.push(running.use(await startKafka(libs, options)));
+  if (libs !== undefined && !without.has("kafka")) brokers.push(running.use(await startKafka(libs, options)));
   for (const { bootstrapServers } of brokers) await createTopics(bootstrapServers[0]!, topicsOf(cases), signal);
-  const references = [diskSide(directory)];
-  if (cases.some((each) => each.reference === FLOOR)) references.push(running.use(await startFloor(directory, nodes)));
+  const references = without.has(DISK) ? [] : [diskSide(directory)];
+  if (!without.has(FLOOR) && cases.some((each) => each.reference === FLOOR)) {
+    references.push(running.use(await startFloor(directory, nodes)));
+  }
 
   const turns: Turn[] = [];
   const warmUps: WarmUp[] = [];
@@ -45,8 +54,8 @@ export async function measureCases(cases: readonly Case[], context: MeasureOptio
   for (const [index, each] of cases.entries()) {
     // A variant runs only during its own case, because thousands of partitions use CPU while idle.
     await using duringCase = new AsyncDisposableStack();
-    const variantOptions = { ...options, directory: join(directory, `case-${index}`), hasTls: false };
-    const variants = await startVariants(each, variantOptions, duringCase);
+    const variantOptions = { ...ownOptions, directory: join(directory, `case-${index}`), hasTls: false };
+    const variants = without.has("variants") ? [] : await startVariants(each, variantOptions, duringCase);
     const sides = [...brokers, ...variants, ...references.filter(({ name }) => name === each.reference)];
     const measured = await measureCase(each, sides, context);
     turns.push(...measured.turns);

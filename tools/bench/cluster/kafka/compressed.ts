@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { stampCrc } from "@chronik/kafka-protocol";
 import type { Endpoint } from "../exchange.ts";
-import { fetchOffsets } from "./offsets.ts";
+import { requireAppended } from "./offsets.ts";
 import { encodeBatchRequest, sendInRotation } from "./prebuilt.ts";
 
 export const CODECS = ["LZ4", "Snappy", "zstd", "gzip"] as const;
@@ -41,17 +41,13 @@ export function readEventBatch(codec: Codec, nowMs: number): Buffer {
   return batch;
 }
 
-/** @throws Error if the server did not append every record, because rejecting a batch can be faster than storing it. */
-export async function produceCompressed(endpoint: Endpoint, codec: Codec, seconds: number): Promise<Produced> {
-  const topic = JSON_TOPIC.name;
+/** @throws Error if the server did not append every record. */
+export function produceCompressed(endpoint: Endpoint, topic: string, codec: Codec, seconds: number): Promise<Produced> {
   const batch = readEventBatch(codec, Date.now());
   const requests = ROTATION.map((partitions) => encodeBatchRequest(topic, partitions, batch));
-  const countRecords = async (): Promise<number> =>
-    (await fetchOffsets(endpoint, topic)).reduce((sum, { high }) => sum + Number(high), 0);
-  const before = await countRecords();
-  const { bytes, bytesPerS } = await sendInRotation(endpoint, requests, seconds, CONNECTIONS);
-  const records = (bytes / requests[0]!.length) * BATCHES_PER_REQUEST * EVENTS_PER_BATCH;
-  const appended = (await countRecords()) - before;
-  if (appended !== records) throw new Error(`the server appended ${appended} of ${records} records in ${codec}`);
-  return { value: bytesPerS / 1e6, bytes, records };
+  return requireAppended(endpoint, topic, async () => {
+    const { bytes, bytesPerS } = await sendInRotation(endpoint, requests, seconds, CONNECTIONS);
+    const records = (bytes / requests[0]!.length) * BATCHES_PER_REQUEST * EVENTS_PER_BATCH;
+    return { value: bytesPerS / 1e6, bytes, records };
+  });
 }

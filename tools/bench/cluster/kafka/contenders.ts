@@ -6,7 +6,8 @@ import { startChronikCluster } from "../../../servers/chronik.ts";
 import { startKafkaCluster } from "../../../servers/kafka-cluster.ts";
 import { prepareTlsListener, type TlsListener } from "../../../servers/tls-listener.ts";
 import { collectorMsOf, withCollectorTrace } from "../collector.ts";
-import { cpuMsOf, memoryBytesOf, sumOf, watchCompilerThreads } from "../figures.ts";
+import type { Endpoint, Listener } from "../exchange.ts";
+import { cpuMsOf, mainThreadMsOf, memoryBytesOf, sumOf, watchCompilerThreads } from "../figures.ts";
 
 export const CHRONIK = "Chronik";
 /** Another build of Chronik. */
@@ -24,6 +25,8 @@ export interface Contender extends AsyncDisposable {
   readonly compilerMs?: () => number;
   /** The part of that time that went to garbage collection. Only Chronik has this. */
   readonly collectorMs?: () => number;
+  /** The part of that time that the main threads used. Only Chronik has this. */
+  readonly eventLoopMs?: () => number;
   /** Sum of the peak memory of its processes, or NaN if unavailable. Only a broker has this. */
   readonly memoryBytes?: () => number;
 }
@@ -45,6 +48,19 @@ export interface BrokerOptions {
   /** Whether to add a TLS listener. Requires a single node. */
   readonly hasTls: boolean;
   readonly signal: AbortSignal;
+}
+
+/** Returns the plaintext listener of a node. */
+export function endpointOf({ bootstrapServers }: Contender, nodeId = 1): Endpoint {
+  const [host, port] = bootstrapServers[nodeId - 1]!.split(":");
+  return { host: host!, port: Number(port) };
+}
+
+/** Returns the TLS listener or the plaintext listener of a node. */
+export function listenerOf(server: Contender, hasTls: boolean, nodeId = 1): Listener {
+  if (!hasTls) return endpointOf(server, nodeId);
+  const { host, port, ca } = server.tls!;
+  return { host, port, ca };
 }
 
 /** @param build Default: this checkout's. */
@@ -70,6 +86,7 @@ export async function startChronik(
     bootstrapServers: cluster.bootstrapServers,
     cpuMs: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.cpuMs),
     collectorMs: () => collectorMsOf(cluster),
+    eventLoopMs: () => mainThreadMsOf(cluster.nodeIds.map((nodeId) => cluster.pid(nodeId))),
     memoryBytes: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.residentBytesPeak),
     async [Symbol.asyncDispose]() {
       const unclean = await cluster.stop();

@@ -2,6 +2,16 @@
 import { PACED_RECORD_BYTES } from "./paced.ts";
 import type { Turn } from "./results.ts";
 
+const CEILING_CORES = 8;
+
+/**
+ * Calculates the MB/s at which the event loops or all cores would be saturated, if each node had a host of its own.
+ * It assumes that the CPU time per byte stays the same, and ignores the disk and the network.
+ */
+function ceilingOf({ cpuSPerGb, eventLoopShare = 0 }: Turn, nodes: number): number {
+  return (1000 * nodes * Math.min(CEILING_CORES, 1 / eventLoopShare)) / cpuSPerGb;
+}
+
 export const FIGURES = {
   "MB/s": ({ value }) => value,
   "CPU s per GB delivered": ({ value }) => value,
@@ -12,9 +22,12 @@ export const FIGURES = {
   "CPU ms per request": ({ cpuSPerGb }) => (cpuSPerGb * PACED_RECORD_BYTES) / 1e6,
   "% of a core": ({ value }) => value,
   "collector, % of CPU": ({ collectorShare = Number.NaN }) => 100 * collectorShare,
-} satisfies Record<string, (turn: Turn) => number>;
+  "event loop, % of CPU": ({ eventLoopShare = Number.NaN }) => 100 * eventLoopShare,
+  "calculated ceiling on 8 cores, MB/s": ceilingOf,
+} satisfies Record<string, (turn: Turn, nodes: number) => number>;
 
 export type Figure = keyof typeof FIGURES;
 /** A bound on the figure of the subject, by default Chronik, divided by that of the reference if there is one. */
 export type Target = readonly [relation: "≤" | "≥", bound: number, reference?: string, subject?: string];
-export type Line = readonly [figure: Figure, target?: Target];
+/** It is enough to meet one of the targets. */
+export type Line = readonly [figure: Figure, ...targets: Target[]];

@@ -1,5 +1,5 @@
 import { encodeCommittedFetch } from "../../../../packages/chaos-cli/src/transactions/committed-fetch.ts";
-import { type Endpoint, exchange } from "../exchange.ts";
+import { type Endpoint, exchange, type Listener } from "../exchange.ts";
 import { fetchOffsets } from "./offsets.ts";
 import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, requireAccepted } from "./prebuilt.ts";
 
@@ -31,7 +31,7 @@ export async function prebuiltFetches(endpoint: Endpoint, topic: string): Promis
 
 /** Sends each fetch once, then repeats them until the time is up. @throws Error if the responses lack records. */
 export async function sendFetches(
-  endpoint: Endpoint,
+  endpoint: Listener,
   fetches: readonly Buffer[],
   seconds: number,
 ): Promise<{ readonly bytes: number; readonly bytesPerS: number }> {

@@ -1,7 +1,6 @@
-import { connect } from "node:net";
 import { encodeProduceRequest, PRODUCE, readBaseOffset } from "../../../../packages/chaos-cli/src/produce.ts";
 import { encodeRequest } from "../../../../packages/chaos-cli/src/wire.ts";
-import { type Endpoint, exchange } from "../exchange.ts";
+import { type Endpoint, exchange, type Listener, openSocket } from "../exchange.ts";
 import { roundTrip } from "./frames.ts";
 
 export const CONNECTIONS = 2;
@@ -41,7 +40,7 @@ export async function sendPrebuilt(endpoint: Endpoint, request: Buffer, seconds:
 
 /** Sends the requests in rotation, as fast as the server responds. The responses are not checked. */
 export async function sendInRotation(
-  endpoint: Endpoint,
+  endpoint: Listener,
   rotation: readonly Buffer[],
   seconds: number,
   connections: number,
@@ -58,7 +57,7 @@ export async function sendInRotation(
 }
 
 /** Sends the request once. @throws Error if its first partition is rejected. */
-export async function requireAccepted({ host, port }: Endpoint, request: Buffer): Promise<void> {
-  const socket = connect({ host, port });
+export async function requireAccepted(endpoint: Endpoint, request: Buffer): Promise<void> {
+  const socket = await openSocket(endpoint);
   readBaseOffset(await roundTrip(socket, request, RESPONSE_MS_MAX).finally(() => socket.destroy()));
 }

@@ -12,6 +12,8 @@ export interface Turn {
   readonly cpuUsPerRecord?: number;
   /** The fraction of Chronik's CPU time that went to garbage collection. */
   readonly collectorShare?: number;
+  /** The fraction of Chronik's CPU time that its main threads used. */
+  readonly eventLoopShare?: number;
   /** Average number of cores that the load generator used. */
   readonly generatorCores?: number;
   /** Fraction of CPU time stolen by the hypervisor. */

@@ -9,6 +9,7 @@ import { formatTable } from "./table.ts";
 const LATENCY = "3 nodes, open loop, 10,000 records/s";
 const ZSTD = "1 node, requests of 4 x 500 JSON events in zstd";
 const THROUGHPUT = "1 node, requests of one 1 MB batch";
+const RATE_TARGET = `≥ 1 × ${KAFKA} or ≥ 0.95 × disk`;
 
 function turn(name: string, contender: string, value: number, rest: Partial<Turn> = {}): Turn {
   return { case: name, contender, value, cpuSPerGb: 1, stolen: 0, ...rest };
@@ -21,9 +22,9 @@ function format(turns: readonly Turn[], warmUps: readonly WarmUp[] = []): string
 }
 
 const TURNS = [
-  turn(THROUGHPUT, "Chronik", 140, { collectorShare: 0.06 }),
+  turn(THROUGHPUT, "Chronik", 140, { collectorShare: 0.06, eventLoopShare: 0.5 }),
   turn(THROUGHPUT, KAFKA, 100),
-  turn(THROUGHPUT, "disk", 200),
+  turn(THROUGHPUT, "disk", 200, { cpuSPerGb: Number.NaN }),
   turn(LATENCY, "Chronik", 25, { latency: { p50: 10, p99: 25, p99BySecond: [1, 10] } }),
   turn(LATENCY, KAFKA, 100, { latency: { p50: 5, p99: 100, p99BySecond: [100, 100] } }),
 ];
@@ -32,7 +33,10 @@ test("the table compares each ratio with its target", () => {
   expect(format(TURNS)).toEqual([
     `| Case | Figure | Chronik | ${KAFKA} | Reference | Target | Result |`,
     "| --- | --- | --- | --- | --- | --- | --- |",
-    `| ${THROUGHPUT} | MB/s | 140 | 100 | disk: 200 | ≥ 0.95 × disk | 0.70, missed |`,
+    `| ${THROUGHPUT} | MB/s | 140 | 100 | disk: 200 | ${RATE_TARGET} | 1.40 or 0.70, met |`,
+    `| ${THROUGHPUT} | CPU s/GB | 1.00 | 1.00 |  | ≤ 0.5 × ${KAFKA} | 1.00, missed |`,
+    `| ${THROUGHPUT} | event loop, % of CPU | 50 |  |  | ≤ 15 | 50, missed |`,
+    `| ${THROUGHPUT} | calculated ceiling on 8 cores, MB/s | 6000 | 24000 |  |  |  |`,
     `| ${THROUGHPUT} | collector, % of CPU | 6.00 |  |  | ≤ 5 | 6.00, missed |`,
     `| ${LATENCY} | p99, ms | 25 | 100 |  | ≤ 0.5 × ${KAFKA} | 0.25, met |`,
     `| ${LATENCY} | collector, % of CPU |  |  |  | ≤ 5 | not measured |`,
@@ -42,7 +46,23 @@ test("the table compares each ratio with its target", () => {
 
 test("a baseline build does not stand in for a missing reference", () => {
   const lines = format([turn(THROUGHPUT, "Chronik", 140), turn(THROUGHPUT, "baseline", 70)]);
-  expect(lines[2]).toBe(`| ${THROUGHPUT} | MB/s | 140 | 70 (ratio 2.00) |  | ≥ 0.95 × disk | not measured |`);
+  expect(lines[2]).toBe(
+    `| ${THROUGHPUT} | MB/s | 140 | 70 (ratio 2.00) |  | ${RATE_TARGET} | not measured or not measured |`,
+  );
+});
+
+test.each([
+  [{ [KAFKA]: 200, disk: 100 }, "0.50 or 1.00, met"],
+  [{ [KAFKA]: 200, disk: 400 }, "0.50 or 0.25, missed"],
+  [{ [KAFKA]: 200 }, "0.50 or not measured"],
+])("a rate of 100 with two targets, against %j: %s", (others, result) => {
+  const turns = Object.entries({ Chronik: 100, ...others }).map(([name, rate]) => turn(THROUGHPUT, name, rate));
+  expect(format(turns)[2]).toContain(`| ${result} |`);
+});
+
+test("the calculated ceiling is limited by the cores if the event loop's share is small", () => {
+  const lines = format([turn(THROUGHPUT, "Chronik", 1, { cpuSPerGb: 2, eventLoopShare: 0.05 })]);
+  expect(lines).toContain(`| ${THROUGHPUT} | calculated ceiling on 8 cores, MB/s | 12000 |  |  |  |`);
 });
 
 test.each([
@@ -55,10 +75,11 @@ test.each([
 });
 
 test.each([
-  [0.9996, "0.9996, missed"],
-  [1.0004, "1.00, met"],
+  [0.7996, "0.7996, missed"],
+  [0.8004, "0.80, met"],
 ])("a ratio of %f is printed as %s", (ratio, result) => {
-  const turns = [turn(ZSTD, "Chronik", ratio), turn(ZSTD, KAFKA, 1)];
+  const name = "1 node, requests of 12 x 64 KB fetched, just written";
+  const turns = [turn(name, "Chronik", ratio), turn(name, KAFKA, 1)];
   expect(format(turns)[2]).toContain(`| ${result} |`);
 });
 
@@ -74,11 +95,11 @@ test.each([
 
 test("the zstd row compares the rate and the CPU time with those of Kafka", () => {
   const rates = { Chronik: 200, baseline: 100, [KAFKA]: 100 };
-  const turns = Object.entries(rates).map(([name, rate]) => turn(ZSTD, name, rate, { cpuUsPerRecord: 100 / rate }));
+  const turns = Object.entries(rates).map(([name, rate]) => turn(ZSTD, name, rate, { cpuSPerGb: 100 / rate }));
   expect(format(turns)).toEqual(
     expect.arrayContaining([
-      `| ${ZSTD} | MB/s | 200 | 100 (ratio 2.00) | 100 |  | ≥ 1 × ${KAFKA} | 2.00, met |`,
-      `| ${ZSTD} | CPU µs per record | 0.50 | 1.00 (ratio 0.50) | 1.00 |  | ≤ 0.8 × ${KAFKA} | 0.50, met |`,
+      `| ${ZSTD} | MB/s | 200 | 100 (ratio 2.00) | 100 |  | ${RATE_TARGET} | 2.00 or not measured, met |`,
+      `| ${ZSTD} | CPU s/GB | 0.50 | 1.00 (ratio 0.50) | 1.00 |  | ≤ 0.9 × ${KAFKA} | 0.50, met |`,
     ]),
   );
 });

@@ -2,8 +2,8 @@
 import { median } from "../../shared/statistics.ts";
 import type { Case } from "./cases.ts";
 import { BASELINE, CHRONIK, KAFKA } from "./contenders.ts";
-import { FIGURES, type Line, type Target } from "./lines.ts";
-import type { Results, Turn } from "./results.ts";
+import { FIGURES, type Figure, type Line, type Target } from "./lines.ts";
+import type { Results } from "./results.ts";
 import { hasBacklog } from "./rules.ts";
 
 const NOT_SETTLED = "not settled";
@@ -16,7 +16,7 @@ interface Row {
   readonly name: string;
   readonly figure: string;
   readonly figures: Figures;
-  readonly target: Target | undefined;
+  readonly targets: readonly Target[];
   /** The contenders whose consumers had a backlog, so that their figures cannot support a verdict. */
   readonly backlogged: readonly string[];
 }
@@ -33,20 +33,21 @@ export function formatTable(cases: readonly Case[], groups: readonly Results[]):
   return [head, head.map(() => "---"), ...body].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }
 
-/** Returns the row of a line, or none if its case did not run. */
-function rowsOf(name: string, [figure, target]: Line, results: Results): Row[] {
+/** Returns the row of a line, or none if its case or the variant that it concerns did not run. */
+function rowsOf(name: string, [figure, ...targets]: Line, results: Results): Row[] {
   const own = results.turns.filter((turn) => turn.case === name);
   const figures = new Map<string, number | typeof NOT_SETTLED>();
   const backlogged: string[] = [];
   for (const [contender, turns] of Map.groupBy(own, (turn) => turn.contender)) {
-    const medianOf = (read: (turn: Turn) => number) => median(turns.map(read));
-    figures.set(contender, medianOf(FIGURES[figure]));
-    if (figure === "CPU s per GB delivered" && hasBacklog(medianOf(FIGURES["median, ms"]))) backlogged.push(contender);
+    const medianOf = (read: Figure) => median(turns.map((turn) => FIGURES[read](turn, results.nodes)));
+    figures.set(contender, medianOf(figure));
+    if (figure === "CPU s per GB delivered" && hasBacklog(medianOf("median, ms"))) backlogged.push(contender);
   }
   for (const warmUp of results.warmUps) {
     if (warmUp.case === name && !warmUp.isSettled) figures.set(warmUp.contender, NOT_SETTLED);
   }
-  return figures.size === 0 ? [] : [{ name, figure, figures, target, backlogged }];
+  const lacksVariant = targets.some(([, , , subject]) => subject !== undefined && !figures.has(subject));
+  return figures.size === 0 || lacksVariant ? [] : [{ name, figure, figures, targets, backlogged }];
 }
 
 function memoryRow({ nodes, memoryBytes }: Results): Row {
@@ -54,7 +55,7 @@ function memoryRow({ nodes, memoryBytes }: Results): Row {
     name: `${nodes === 1 ? "1 node" : `${nodes} nodes`}, all cases`,
     figure: "peak memory, MB",
     figures: new Map(memoryBytes.entries().map(([name, bytes]) => [name, bytes / 1e6])),
-    target: MEMORY_TARGET,
+    targets: [MEMORY_TARGET],
     backlogged: [],
   };
 }
@@ -79,20 +80,35 @@ function ratioOf(figures: Figures, subject: string, reference: string | undefine
   return Number.isNaN(numerator / denominator) ? "not measured" : numerator / denominator;
 }
 
-function verdictOf({ figures, target, backlogged }: Row): [target: string, result: string] {
-  if (target === undefined) return ["", ""];
-  const [relation, bound, reference, subject] = target;
+interface Comparison {
+  readonly goal: string;
+  /** The ratio, or the reason why there is none. */
+  readonly text: string;
+  readonly isMet?: boolean;
+}
+
+function verdictOf(row: Row): [target: string, result: string] {
+  if (row.targets.length === 0) return ["", ""];
+  const comparisons = row.targets.map((target) => compare(row, target));
+  const goals = comparisons.map(({ goal }) => goal).join(" or ");
+  const texts = comparisons.map(({ text }) => text).join(" or ");
+  if (comparisons.some(({ isMet }) => isMet)) return [goals, `${texts}, met`];
+  return [goals, comparisons.every(({ isMet }) => isMet === false) ? `${texts}, missed` : texts];
+}
+
+function compare({ figures, backlogged }: Row, [relation, bound, reference, subject]: Target): Comparison {
   const limit = `${relation} ${Number(bound.toFixed(3))}`;
   const goal = `${subject ? `${subject} ` : ""}${limit}${reference ? ` × ${reference}` : ""}`;
   const value = ratioOf(figures, subject ?? CHRONIK, reference);
-  if (typeof value === "string") return [goal, value];
+  if (typeof value === "string") return { goal, text: value };
   const doubtful = backlogged.filter((name) => name === (subject ?? CHRONIK) || name === reference);
-  if (doubtful.length > 0) return [goal, `no verdict: the consumers of ${doubtful.join(" and ")} had a backlog`];
+  if (doubtful.length > 0)
+    return { goal, text: `no verdict: the consumers of ${doubtful.join(" and ")} had a backlog` };
   const meets = (ratio: number) => (relation === "≤" ? ratio <= bound : ratio >= bound);
   // Adds digits if rounding would contradict the verdict, as in "1.00, missed".
   let text = format(value);
   for (let digits = 3; meets(Number(text)) !== meets(value); digits++) text = value.toFixed(digits);
-  return [goal, `${text}, ${meets(value) ? "met" : "missed"}`];
+  return { goal, text, isMet: meets(value) };
 }
 
 /** Keeps about three significant digits. */

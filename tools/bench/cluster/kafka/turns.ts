@@ -32,6 +32,8 @@ export interface Schedule extends BenchContext {
   readonly rounds: number;
   /** Time limit for the warm-up of one contender in one case. */
   readonly warmUpSeconds: number;
+  /** Whether one turn counts as a warm-up, even if the contender has not settled. */
+  readonly isQuick: boolean;
 }
 
 /**
@@ -63,7 +65,8 @@ export async function measureCase(
     const earlierS = loadSeconds.getOrInsert(contender, 0);
     const isSettled = (): boolean => {
       const totalS = loadSeconds.getOrInsert(contender, 0);
-      return !needsWarmUp || isWarm(results, { totalS, inCaseS: totalS - earlierS });
+      if (!needsWarmUp) return true;
+      return schedule.isQuick ? results.length > 0 : isWarm(results, { totalS, inCaseS: totalS - earlierS });
     };
     while (!isSettled() && performance.now() < endMs) {
       results.push(toWarmUpTurn(await take(contender, turnS, `warm-up ${results.length + 1}`)));
@@ -109,6 +112,7 @@ async function takeTurn(
     .map((other) => ({ name: other.name, cores: watchCores(other) }));
   const collectorMs = contender.collectorMs?.();
   const cpuMs = contender.cpuMs();
+  const eventLoopMs = contender.eventLoopMs?.();
   const compilerMs = contender.compilerMs?.();
   const stolen = watchSteal();
   const ownCores = watchOwnCores();
@@ -130,14 +134,16 @@ async function takeTurn(
     ...(contender.name !== DISK && { generatorCores }),
     ...(records !== undefined && { cpuUsPerRecord: (1000 * usedMs) / records }),
     ...(collectorMs !== undefined && { collectorShare: (contender.collectorMs!() - collectorMs) / usedMs }),
+    ...(eventLoopMs !== undefined && { eventLoopShare: (contender.eventLoopMs!() - eventLoopMs) / usedMs }),
     ...(latency !== undefined && { latency }),
     ...(compilerMs !== undefined && { compilerShare: (contender.compilerMs!() - compilerMs) / usedMs }),
   };
   const median = latency === undefined ? "" : `, ${formatNumber(latency.p50)} ms p50`;
   const compiler = turn.compilerShare === undefined ? "" : `, ${(turn.compilerShare * 100).toFixed(0)}% JIT`;
   const collector = turn.collectorShare === undefined ? "" : `, ${(turn.collectorShare * 100).toFixed(0)}% GC`;
+  const loop = turn.eventLoopShare === undefined ? "" : `, ${(turn.eventLoopShare * 100).toFixed(0)}% event loop`;
   const steal = `, ${(turn.stolen * 100).toFixed(0)}% steal`;
-  const figures = `${formatNumber(value)} ${each.unit}${median}${compiler}${collector}${steal}`;
+  const figures = `${formatNumber(value)} ${each.unit}${median}${compiler}${collector}${loop}${steal}`;
   console.error(`[${process.uptime().toFixed(0)} s] ${each.name}; ${contender.name}, ${label}: ${figures}`);
   await quiesce(contender);
   return turn;
