@@ -2,13 +2,15 @@ import { crc32cSlicing } from "./slicing.ts";
 
 export { crc32cConcat } from "./concat.ts";
 
-/** `@types/node` does not declare `crc32c` yet. */
-interface Zlib {
-  readonly crc32c?: (bytes: Uint8Array, seed: number) => number;
+/** Declared here, because packages that compile without the Node.js types include this file. */
+interface Runtime {
+  readonly process?: {
+    getBuiltinModule?(name: "node:zlib"): { readonly crc32c?: (bytes: Uint8Array, seed: number) => number };
+  };
 }
 
 // Not an import, so that the codecs of the Kafka protocol can be bundled for a browser.
-const zlib = globalThis.process?.getBuiltinModule?.("node:zlib") as Zlib | undefined;
+const zlib = (globalThis as Runtime).process?.getBuiltinModule?.("node:zlib");
 
 /** Bun 1.5, Deno 2.9 and browsers have no `zlib.crc32c`. */
 const checksum = zlib?.crc32c ?? crc32cSlicing;
