@@ -53,7 +53,7 @@ interface Benchmark {
 
 const benchmarks: Record<string, Benchmark> = {
   kafka: {
-    what: "Compare throughput and latency with Apache Kafka, on one node and on three",
+    what: "Compare throughput, latency and the use of cores with Apache Kafka and an earlier release",
     package: "@chronik/server",
     file: "tools/bench/cluster/kafka.ts",
   },

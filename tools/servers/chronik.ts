@@ -21,15 +21,25 @@ export interface ChronikClusterOptions {
   readonly command?: Command | undefined;
   /** An additional listener. Requires a single node. */
   readonly tls?: TlsListener | undefined;
+  /** Whether clients need TLS and SASL. */
+  readonly secure?: boolean | undefined;
   readonly signal: AbortSignal;
 }
 
 /** Resolves when all nodes serve clients. Kills them if one does not. */
 export async function startChronikCluster(options: ChronikClusterOptions): Promise<Cluster> {
-  const { directory, nodeCount, settings = () => [], command = findChronik(undefined), tls, signal } = options;
+  const { directory, nodeCount, settings = () => [], command = findChronik(undefined), tls, secure, signal } = options;
   const basePort = await findFreePorts(PORTS_PER_NODE * nodeCount, tls && [tls.port]);
   const overrides = (nodeId: number) => [`min.insync.replicas=${Math.min(2, nodeCount)}`, ...settings(nodeId)];
-  const cluster = await Cluster.prepare({ chronik: command, directory, nodeCount, basePort, overrides, signal });
+  const cluster = await Cluster.prepare({
+    chronik: command,
+    directory,
+    nodeCount,
+    basePort,
+    overrides,
+    secure,
+    signal,
+  });
   if (tls !== undefined) {
     const [plaintext, controller] = cluster.ports.map((port) => `${tls.host}:${port}`);
     const listeners = `listeners=PLAINTEXT://${plaintext},CONTROLLER://${controller},${tls.url}`;

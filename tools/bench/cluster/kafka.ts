@@ -16,8 +16,9 @@ import { kafkaVersion } from "../../servers/kafka-node.ts";
 import { ENVIRONMENT_TEXT } from "../shared/output.ts";
 import { CASES, type Case, SUITES } from "./kafka/cases.ts";
 import { listCaveats } from "./kafka/caveats.ts";
-import { measureCases, OPTIONAL } from "./kafka/clusters.ts";
+import { clustersNameOf, measureCases, OPTIONAL } from "./kafka/clusters.ts";
 import { plotLatency } from "./kafka/latency-plot.ts";
+import { PATH_CASES } from "./kafka/path-cases.ts";
 import type { Results } from "./kafka/results.ts";
 import { formatTable } from "./kafka/table.ts";
 
@@ -28,26 +29,28 @@ Node.js must do on three nodes (the floor). Prints a Markdown table with the tar
 describes the method.
 
   --kafka-libs <dir>         Apache Kafka's jars, which need Java 25 (see docs/internals/client-checks.md).
-                             Without them, Kafka and the case that uses its producer are skipped
+                             Without them, Kafka and the cases that use its clients are skipped
   --python <program>         Python with the confluent-kafka package, for the open-loop case
   --baseline <build>         Also measure this chronik.js, or the release with this commit, such as ${PREVIOUS_RELEASE.commit},
                              which is built from the git history. Each row shows the ratio to it
   --suite <name>             Run only these cases (repeatable):
-                               cores    the event loop's share, rates, CPU time and latency, with prebuilt requests
+                               cores    the event loop's share, rates, CPU time, latency, and 10,000 idle partitions
                                general  fan-out, other clients, a light load and an idle cluster
+                               paths    transactions, share fetches, recompression, catch-up, SASL and 5,000
+                                        connections, without Kafka as a contender
   --only <text>              Run only cases whose name contains this text (repeatable), such as JSON, LZ4, fetched
                              or "3 nodes"
   --without <contender>      Leave out one of ${OPTIONAL.join(", ")} (repeatable)
   --set <name=value>         A setting for the nodes of this checkout (repeatable)
   --quick                    One warm-up turn, one round of 2 s and no variants. Too short for Kafka's JVM to settle
-  --seconds <n>              Duration of each turn, except that of the open-loop case (default 4)
+  --seconds <n>              Duration of each turn, unless the case has a fixed size (default 4)
   --rounds <n>               Measured rounds (default 3)
   --warm-up-seconds <n>      A server that does not settle in this time gets no figure in that case (default 300)
   --latency-plot <file.svg>  Also plot the p99 of each second of the open-loop case
 
 Dirty pages are flushed between turns. A turn with more than 10% CPU steal is repeated, at most twice. A fan-out case
 has no verdict if a side's median latency is above 100 ms, which shows a backlog. CPU time and memory need Linux.
-Progress is printed to stderr. If a case on three nodes fails, the results on one node are still printed.`;
+Progress is printed to stderr. If a case fails, the results from earlier clusters are still printed.`;
 
 const TOOL_FLAGS = { libs: "--kafka-libs", python: "--python" } as const;
 
@@ -98,15 +101,16 @@ if (values.baseline !== undefined) notes.push(`Baseline: ${values.baseline}`);
 if (values.set.length > 0) notes.push(`Settings of Chronik: ${values.set.join(", ")}`);
 if (values.quick) notes.push("Warning: in a quick run, the servers have not settled");
 
+const allCases = [...CASES, ...PATH_CASES];
 const cases: Case[] = [];
-for (const each of CASES.filter(({ name }) => values.only.some((text) => name.includes(text)))) {
+for (const each of allCases.filter(({ name }) => values.only.some((text) => name.includes(text)))) {
   if (!suites.has(each.suite)) continue;
   if (each.needs === undefined || options[each.needs] !== undefined) cases.push(each);
   else notes.push(`Skipped: ${each.name} (requires ${TOOL_FLAGS[each.needs]})`);
 }
 for (const note of notes) console.error(note);
 if (cases.length === 0) {
-  exitWithUsageError(`no matching case can run; the cases are: ${CASES.map(({ name }) => name).join("; ")}`);
+  exitWithUsageError(`no matching case can run; the cases are: ${allCases.map(({ name }) => name).join("; ")}`);
 }
 
 function report(groups: readonly Results[]): void {
@@ -125,9 +129,9 @@ await inTempDir({ name: "bench" }, async (parent, signal) => {
   const baseline = release === undefined ? givenBuild : (await buildRelease(release, parent)).command;
   const groups: Results[] = [];
   try {
-    for (const [nodes, own] of Map.groupBy(cases, (each) => each.nodes)) {
-      const directory = join(parent, `${nodes}`);
-      groups.push(await measureCases(own, { ...options, baseline, nodes, directory, signal }));
+    for (const [name, own] of Map.groupBy(cases, clustersNameOf)) {
+      const directory = join(parent, `${groups.length}`);
+      groups.push(await measureCases(own, { ...options, baseline, name, directory, signal }));
       rmSync(directory, { recursive: true });
     }
   } finally {

@@ -14,7 +14,14 @@ import { startKafkaCluster } from "../../servers/kafka-cluster.ts";
 import { kafkaVersion } from "../../servers/kafka-node.ts";
 import { ENVIRONMENT_TEXT, formatInteger, formatRow } from "../shared/output.ts";
 import { takeTurns } from "../shared/turns.ts";
-import { runPerfTool, runShareConsumerTool, startGroupAtEarliest } from "./kafka/perf-tool.ts";
+import {
+  consumeInNewGroup,
+  fillShareTopic,
+  SHARE_NODES,
+  SHARE_RECORD_BYTES,
+  SHARE_SETTINGS,
+  SHARE_TOPIC,
+} from "./kafka/share-groups.ts";
 
 const HELP = `npm run bench -- shares --kafka-libs <dir> [options]
 
@@ -36,28 +43,25 @@ const libs = values["kafka-libs"] ?? exitWithUsageError("--kafka-libs is require
 const records = positiveInteger("records", values.records);
 const rounds = positiveInteger("rounds", values.rounds);
 
-const TOPIC = "jobs";
-const NODES = 3;
-const PARTITIONS = 6;
-const RECORD_BYTES = 100;
 const GROUP_SIZES = [1, 8];
-const SETTINGS = [
-  "min.insync.replicas=2",
-  `offsets.topic.replication.factor=${NODES}`,
-  `share.coordinator.state.topic.replication.factor=${NODES}`,
-  "share.coordinator.state.topic.min.isr=2",
-  // A new member waits at least one heartbeat for its partitions, and the tool counts that time.
-  "group.share.heartbeat.interval.ms=250",
-  "group.share.min.heartbeat.interval.ms=250",
-];
 /** Without this, Apache Kafka delays a new assignment by up to a second. */
-const KAFKA_SETTINGS = [...SETTINGS, "group.share.assignment.interval.ms=0"];
+const KAFKA_SETTINGS = [...SHARE_SETTINGS, "group.share.assignment.interval.ms=0"];
 
 await inTempDir({ name: "bench" }, async (directory, signal) => {
   await using running = new AsyncDisposableStack();
-  const chronik = await startChronikCluster({ directory, nodeCount: NODES, settings: () => SETTINGS, signal });
+  const chronik = await startChronikCluster({
+    directory,
+    nodeCount: SHARE_NODES,
+    settings: () => SHARE_SETTINGS,
+    signal,
+  });
   running.defer(() => chronik.killAll());
-  const kafkaOptions = { libs, directory: join(directory, "kafka"), brokerCount: NODES, settings: KAFKA_SETTINGS };
+  const kafkaOptions = {
+    libs,
+    directory: join(directory, "kafka"),
+    brokerCount: SHARE_NODES,
+    settings: KAFKA_SETTINGS,
+  };
   const kafka = await startKafkaCluster({ ...kafkaOptions, signal });
   running.defer(() => kafka.killAll());
   const systems = [
@@ -66,25 +70,21 @@ await inTempDir({ name: "bench" }, async (directory, signal) => {
   ];
   for (const { name, servers } of systems) {
     console.error(`filling ${name}`);
-    await createTopics(servers[0]!, [{ topic: TOPIC, numPartitions: PARTITIONS, replicationFactor: NODES }], signal);
-    // The producer's tool sends as many warm-up records as measured ones.
-    const load = { topic: TOPIC, recordBytes: RECORD_BYTES, records: Math.ceil(records / 2) };
-    await runPerfTool(libs, servers, load, signal);
+    const topic = { topic: SHARE_TOPIC.name, numPartitions: SHARE_TOPIC.partitions, replicationFactor: SHARE_NODES };
+    await createTopics(servers[0]!, [topic], signal);
+    await fillShareTopic(servers, { libs, records, signal });
   }
 
   const table = [["records/s", ...systems.map(({ name }) => name), "ratio"]];
-  let groupCount = 0;
   for (const consumers of GROUP_SIZES) {
     const schedule = { rounds, warmUps: rounds, unit: `records/s in a group of ${consumers}` };
-    const [ours, theirs] = await takeTurns(systems, schedule, async ({ servers }) => {
-      const group = `workers-${groupCount++}`;
-      await startGroupAtEarliest(libs, servers, group, signal);
-      return runShareConsumerTool(libs, servers, { topic: TOPIC, records, group, consumers }, signal);
-    });
+    const [ours, theirs] = await takeTurns(systems, schedule, ({ servers }) =>
+      consumeInNewGroup(servers, consumers, { libs, records, signal }),
+    );
     table.push([`group of ${consumers}`, formatInteger(ours!), formatInteger(theirs!), (ours! / theirs!).toFixed(2)]);
   }
   console.log(
-    `${formatInteger(records)} records of ${RECORD_BYTES} B in ${PARTITIONS} partitions; ${ENVIRONMENT_TEXT}`,
+    `${formatInteger(records)} records of ${SHARE_RECORD_BYTES} B in ${SHARE_TOPIC.partitions} partitions; ${ENVIRONMENT_TEXT}`,
   );
   for (const row of table) console.log(formatRow(row, 12, 22));
 });

@@ -10,7 +10,7 @@ import { requireAppended } from "./offsets.ts";
 import { type Latency, runOpenLoop } from "./open-loop.ts";
 import { PACED_RECORD_BYTES, sendPaced } from "./paced.ts";
 import { runPerfTool } from "./perf-tool.ts";
-import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, sendInRotation } from "./prebuilt.ts";
+import { CONNECTIONS, prebuiltRequest, RECORD_BYTES, requireAccepted, sendInRotation } from "./prebuilt.ts";
 import { prebuiltFetches, sendFetches, writeRecordsToFetch } from "./prebuilt-fetches.ts";
 import { DISK, FLOOR } from "./references.ts";
 
@@ -27,35 +27,42 @@ export interface BenchContext extends Tools {
   readonly signal: AbortSignal;
 }
 
-export const SUITES = ["cores", "general"] as const;
+export const SUITES = ["cores", "general", "paths"] as const;
 
 export interface Case {
   readonly name: string;
   readonly suite: (typeof SUITES)[number];
   readonly nodes: 1 | 3;
   /** The unit of a result's value. */
-  readonly unit: "MB/s" | "ms p99" | "CPU s/GB" | "% of a core";
+  readonly unit: "MB/s" | "ms p99" | "CPU s/GB" | "% of a core" | "operations/s";
   readonly lines: readonly Line[];
   /** Created in advance, with a replica on each node. */
-  readonly topic: Topic;
+  readonly topic?: Topic;
   /** The simplest durable program for this load. It is measured in turn with the servers. */
   readonly reference?: typeof DISK | typeof FLOOR;
   readonly variant?: Variant;
+  /** Runs the case on clusters that no other case uses, and only on builds of Chronik. */
+  readonly ownCluster?: { readonly settings?: readonly string[]; readonly isSecure?: boolean };
   /** Whether the servers need a TLS listener. */
   readonly hasTls?: boolean;
   /** The tool that this case requires. */
   readonly needs?: keyof Tools;
-  /** Whether the case is one long run at a fixed rate. */
+  /** Duration of the only measured turn, for a case that takes too long for several rounds. */
+  readonly singleTurnS?: number;
+  /** Whether the case runs librdkafka at a fixed rate. */
   readonly isOpenLoop?: boolean;
   /** Writes the records that the case reads. Called once for each server. */
-  readonly prepare?: (server: Contender) => Promise<void>;
+  readonly prepare?: (server: Contender, context: BenchContext) => Promise<void>;
   run(server: Contender, context: BenchContext): Promise<Result>;
 }
 
-interface Result {
+export interface Result {
   readonly value: number;
   readonly bytes: number;
   readonly records?: number;
+  readonly operations?: number;
+  /** The server's totals at the start of the measured part, if the turn has an unmeasured part before it. */
+  readonly since?: { readonly cpuMs: number; readonly eventLoopMs: number };
   readonly latency?: Latency;
   /** Duration of a load that sends a fixed amount, however long that takes. */
   readonly loadS?: number;
@@ -111,7 +118,7 @@ interface PrebuiltShape {
 }
 
 /** Each request has one batch for each partition that its node leads. */
-function prebuilt(name: string, shape: PrebuiltShape, lines: readonly Line[]): Case {
+function prebuilt(name: string, shape: PrebuiltShape, lines: readonly Line[]): Case & { readonly topic: Topic } {
   const { batchBytes, nodes = 1, hasTls = false } = shape;
   const topic = { name: `prebuilt-${shape.partitions}-${batchBytes}`, partitions: shape.partitions };
   return {
@@ -140,7 +147,7 @@ function prebuilt(name: string, shape: PrebuiltShape, lines: readonly Line[]): C
 }
 
 /** Reads the topic of another case from the page cache, with prebuilt fetches that cost the client almost nothing. */
-function fetching({ name, topic, hasTls = false }: Case, lines: readonly Line[]): Case {
+function fetching({ name, topic, hasTls = false }: ReturnType<typeof prebuilt>, lines: readonly Line[]): Case {
   return {
     name: `${name} fetched, just written`,
     suite: "cores",
@@ -229,6 +236,7 @@ function openLoop(name: string, recordsPerS: number): Case {
     lines: [["p99, ms", ["≤", 0.5, KAFKA]], COLLECTOR],
     needs: "python",
     isOpenLoop: true,
+    singleTurnS: 30,
     run: async ({ bootstrapServers }, { python, seconds, signal }) => {
       const load = { topic: topic.name, partitions: topic.partitions, recordBytes, recordsPerS, seconds };
       const latency = await runOpenLoop(python!, bootstrapServers, load, signal);
@@ -244,12 +252,42 @@ const IDLE: Case = {
   nodes: 3,
   unit: "% of a core",
   lines: [["% of a core", ["≤", 2]]],
-  run: async ({ cpuMs }, { seconds, signal }) => {
-    const beforeMs = cpuMs();
-    await sleep(seconds * 1000, undefined, { signal });
-    return { value: (100 * (cpuMs() - beforeMs)) / (seconds * 1000), bytes: Number.NaN };
+  run: (server, context) => measureIdle(server, 1, context),
+};
+
+const QUIET_TOPIC: Topic = { name: "quiet", partitions: 10_000 };
+const QUIET_MS = 60_000;
+
+const IDLE_AFTER_WRITES: Case = {
+  name: "each of 3 nodes, idle, 10,000 partitions, a minute after the last write",
+  suite: "cores",
+  topic: QUIET_TOPIC,
+  nodes: 3,
+  // The default, because the frequent checks of the other cases would count as idle CPU time.
+  ownCluster: { settings: ["log.retention.check.interval.ms=300000"] },
+  singleTurnS: 15,
+  unit: "% of a core",
+  lines: [["% of a core", ["≤", 3]]],
+  run: async (server, context) => {
+    const leaders = await groupByLeader(server, QUIET_TOPIC);
+    await requireAppended(endpointOf(server), QUIET_TOPIC.name, async () => {
+      for (const [nodeId, partitions] of leaders) {
+        const request = prebuiltRequest(QUIET_TOPIC.name, { partitions, batchBytes: RECORD_BYTES });
+        await requireAccepted(endpointOf(server, nodeId), request);
+      }
+      return { records: QUIET_TOPIC.partitions };
+    });
+    await sleep(QUIET_MS, undefined, { signal: context.signal });
+    return measureIdle(server, server.bootstrapServers.length, context);
   },
 };
+
+/** Returns the CPU time of all nodes as a percentage of this many cores. */
+async function measureIdle({ cpuMs }: Contender, cores: number, { seconds, signal }: BenchContext): Promise<Result> {
+  const beforeMs = cpuMs();
+  await sleep(seconds * 1000, undefined, { signal });
+  return { value: (100 * (cpuMs() - beforeMs)) / (cores * seconds * 1000), bytes: Number.NaN };
+}
 
 const MEDIUM = { partitions: 12, batchBytes: 64_000 };
 const MEDIUM_BATCHES = prebuilt("1 node, requests of 12 x 64 KB", MEDIUM, [
@@ -300,4 +338,5 @@ export const CASES: readonly Case[] = [
   producerPerformance(50_000),
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000),
   IDLE,
+  IDLE_AFTER_WRITES,
 ];

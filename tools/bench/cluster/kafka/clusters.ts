@@ -13,36 +13,49 @@ import { measureCase, type Schedule, type Side } from "./turns.ts";
 const TMPFS = "/dev/shm";
 const JOURNAL_BYTES_MAX = 2e9;
 /** Short retention, so that the disk does not fill up. */
-const TOPIC_CONFIGS = ["segment.bytes", "retention.bytes"].map((name) => ({ name, value: `${64 * 1024 * 1024}` }));
+const TOPIC_CONFIGS = { "segment.bytes": 2 ** 26, "retention.bytes": 2 ** 26 };
 
 /** The contenders that a run can leave out. */
 export const OPTIONAL = ["kafka", DISK, FLOOR, "variants"] as const;
 
 export interface MeasureOptions extends Schedule {
   readonly directory: string;
-  /** The number of nodes of every case. */
-  readonly nodes: number;
+  /** Names the clusters in the table. */
+  readonly name: string;
   readonly baseline: Command | undefined;
   /** Further settings of this checkout's nodes, each as name=value. */
   readonly ownSettings: readonly string[];
   readonly without: ReadonlySet<(typeof OPTIONAL)[number]>;
 }
 
-/** Measures the cases on one cluster of each broker. */
+/** Returns the same name for all cases that can run on the same clusters. */
+export function clustersNameOf({ name, nodes, ownCluster }: Case): string {
+  return ownCluster === undefined ? `${nodes === 1 ? "1 node" : `${nodes} nodes`}, shared clusters` : name;
+}
+
+/** Measures cases with the same {@link clustersNameOf} on one cluster of each broker. */
 export async function measureCases(cases: readonly Case[], context: MeasureOptions): Promise<Results> {
-  const { directory, nodes, baseline, ownSettings, without, libs, signal } = context;
+  const { directory, baseline, ownSettings, without, libs, signal } = context;
+  const { nodes, ownCluster } = cases[0]!;
   const settings = [
     `offsets.topic.replication.factor=${nodes}`,
     "log.retention.check.interval.ms=1000",
     "log.segment.delete.delay.ms=1000",
+    ...(ownCluster?.settings ?? []),
   ];
-  const options = { directory, nodes, settings, hasTls: cases.some((each) => each.hasTls), signal };
+  const isSecure = ownCluster?.isSecure ?? false;
+  const options = { directory, nodes, settings, hasTls: cases.some((each) => each.hasTls), isSecure, signal };
   const ownOptions = { ...options, settings: [...settings, ...ownSettings] };
   await using running = new AsyncDisposableStack();
   const brokers = [running.use(await startChronik(CHRONIK, ownOptions))];
   if (baseline !== undefined) brokers.push(running.use(await startChronik(BASELINE, options, baseline)));
-  if (libs !== undefined && !without.has("kafka")) brokers.push(running.use(await startKafka(libs, options)));
-  for (const { bootstrapServers } of brokers) await createTopics(bootstrapServers[0]!, topicsOf(cases), signal);
+  if (libs !== undefined && ownCluster === undefined && !without.has("kafka")) {
+    brokers.push(running.use(await startKafka(libs, options)));
+  }
+  const topics = topicsOf(cases);
+  if (topics.length > 0) {
+    for (const { bootstrapServers } of brokers) await createTopics(bootstrapServers[0]!, topics, signal);
+  }
   const references = without.has(DISK) ? [] : [diskSide(directory)];
   if (!without.has(FLOOR) && cases.some((each) => each.reference === FLOOR)) {
     references.push(running.use(await startFloor(directory, nodes)));
@@ -64,7 +77,7 @@ export async function measureCases(cases: readonly Case[], context: MeasureOptio
       if (peakBytes !== undefined) memoryBytes.set(name, Math.max(memoryBytes.get(name) ?? 0, peakBytes()));
     }
   }
-  return { nodes, turns, warmUps, memoryBytes };
+  return { name: context.name, nodes, turns, warmUps, memoryBytes };
 }
 
 /** Starts the variant of the case, if it has one that can run here. `cleanup` stops it. */
@@ -97,11 +110,14 @@ function diskSide(directory: string): Side {
 
 function topicsOf(cases: readonly Case[]): ITopicConfig[] {
   // Several cases can share a topic.
-  const byTopic = new Map(cases.map((each) => [each.topic.name, each]));
-  return Array.from(byTopic.values(), ({ topic, nodes }) => ({
+  const byName = new Map(cases.flatMap(({ topic }) => (topic === undefined ? [] : [[topic.name, topic]])));
+  return Array.from(byName.values(), (topic) => ({
     topic: topic.name,
     numPartitions: topic.partitions,
-    replicationFactor: nodes,
-    configEntries: TOPIC_CONFIGS,
+    replicationFactor: cases[0]!.nodes,
+    configEntries: Object.entries({ ...TOPIC_CONFIGS, ...topic.configs }).map(([name, value]) => ({
+      name,
+      value: `${value}`,
+    })),
   }));
 }

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { ITopicConfig } from "kafkajs";
 import { type Command, findChronik } from "../../../../packages/chaos-cli/src/chronik-command.ts";
+import type { Cluster } from "../../../../packages/chaos-cli/src/cluster.ts";
 import { startChronikCluster } from "../../../servers/chronik.ts";
 import { startKafkaCluster } from "../../../servers/kafka-cluster.ts";
 import { prepareTlsListener, type TlsListener } from "../../../servers/tls-listener.ts";
@@ -19,6 +20,8 @@ export interface Contender extends AsyncDisposable {
   readonly name: string;
   readonly bootstrapServers: readonly string[];
   readonly tls?: TlsListener | undefined;
+  /** Controls the nodes. Only Chronik has this. */
+  readonly cluster?: Cluster;
   /** Total CPU time of its processes since they started, or NaN if unavailable. */
   readonly cpuMs: () => number;
   /** The part of that time that JIT compiler threads used. Only a JVM has this. */
@@ -47,6 +50,8 @@ export interface BrokerOptions {
   readonly settings: readonly string[];
   /** Whether to add a TLS listener. Requires a single node. */
   readonly hasTls: boolean;
+  /** Whether all clients need TLS and SASL. Only Chronik supports this. */
+  readonly isSecure: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -66,7 +71,7 @@ export function listenerOf(server: Contender, hasTls: boolean, nodeId = 1): List
 /** @param build Default: this checkout's. */
 export async function startChronik(
   name: string,
-  { directory: parent, nodes, settings, hasTls, signal }: BrokerOptions,
+  { directory: parent, nodes, settings, hasTls, isSecure, signal }: BrokerOptions,
   build: Command = findChronik(undefined),
 ): Promise<Contender> {
   const directory = join(parent, name.replace(/\W+/g, "-"));
@@ -78,11 +83,13 @@ export async function startChronik(
     settings: () => ["min.insync.replicas=1", ...settings],
     command: withCollectorTrace(build),
     tls,
+    secure: isSecure,
     signal,
   });
   return {
     name,
     tls,
+    cluster,
     bootstrapServers: cluster.bootstrapServers,
     cpuMs: () => sumOf(cluster.nodeIds, (nodeId) => cluster.usage(nodeId)?.cpuMs),
     collectorMs: () => collectorMsOf(cluster),

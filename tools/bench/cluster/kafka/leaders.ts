@@ -9,6 +9,7 @@ const LEADERS_MS_MAX = 120_000;
 export interface Topic {
   readonly name: string;
   readonly partitions: number;
+  readonly configs?: Readonly<Record<string, string | number>>;
 }
 
 /** Returns the id of each partition's leader. */

@@ -20,6 +20,8 @@ export const FIGURES = {
   "median, ms": ({ latency }) => latency!.p50,
   "p99, ms": ({ latency }) => latency!.p99,
   "CPU ms per request": ({ cpuSPerGb }) => (cpuSPerGb * PACED_RECORD_BYTES) / 1e6,
+  "operations/s": ({ value }) => value,
+  "CPU ms per operation": ({ cpuMsPerOperation = Number.NaN }) => cpuMsPerOperation,
   "% of a core": ({ value }) => value,
   "collector, % of CPU": ({ collectorShare = Number.NaN }) => 100 * collectorShare,
   "event loop, % of CPU": ({ eventLoopShare = Number.NaN }) => 100 * eventLoopShare,

@@ -13,6 +13,8 @@ export interface PacedLoad {
   readonly topic: string;
   /** The leader of each partition. */
   readonly leaders: readonly Endpoint[];
+  /** A multiple of the number of partitions. Default: one for each. */
+  readonly connections?: number;
   /** Null sends each request when the previous one is acknowledged. */
   readonly requestsPerS: number | null;
   readonly seconds: number;
@@ -20,14 +22,19 @@ export interface PacedLoad {
 }
 
 /**
- * Sends requests of one record to the partitions in turn, each over its own connection.
+ * Sends requests of one record over the connections in turn. Each connection writes to one partition.
  *
  * @throws Error if a request is rejected or gets no response.
  */
 export async function sendPaced(load: PacedLoad): Promise<{ requests: number; latency: Latency }> {
-  const sockets = load.leaders.map((leader) => connect({ ...leader, signal: AbortSignal.any([load.signal]) }));
+  const { leaders, connections = leaders.length } = load;
+  const sockets: Socket[] = [];
   try {
-    await Promise.all(sockets.map((socket) => once(socket, "connect")));
+    // One at a time, because thousands would overflow the listen backlog.
+    while (sockets.length < connections) {
+      sockets.push(connect({ ...leaders[sockets.length % leaders.length]!, signal: AbortSignal.any([load.signal]) }));
+      await once(sockets.at(-1)!, "connect");
+    }
     const bySecond = await collectLatencies(sockets, load);
     return { requests: bySecond.flat().length, latency: summarizeLatencies(bySecond) };
   } finally {
@@ -41,9 +48,9 @@ export async function sendPaced(load: PacedLoad): Promise<{ requests: number; la
  */
 function collectLatencies(
   sockets: readonly Socket[],
-  { topic, requestsPerS, seconds }: PacedLoad,
+  { topic, leaders, requestsPerS, seconds }: PacedLoad,
 ): Promise<number[][]> {
-  const requests = sockets.map((_, index) => encodeProduceRequest(topic, PACED_RECORD_BYTES, { partitions: [index] }));
+  const requests = leaders.map((_, index) => encodeProduceRequest(topic, PACED_RECORD_BYTES, { partitions: [index] }));
   const sendTimes = sockets.map((): number[] => []);
   const bySecond: number[][] = [];
   const startMs = performance.now();
@@ -55,17 +62,17 @@ function collectLatencies(
   return new Promise<number[][]>((resolve, reject) => {
     const send = (): void => {
       while (nextMs() < seconds * 1000 && isDue()) {
-        const partition = sent % sockets.length;
-        sendTimes[partition]!.push(performance.now() - startMs);
-        sockets[partition]!.write(requests[partition]!);
+        const connection = sent % sockets.length;
+        sendTimes[connection]!.push(performance.now() - startMs);
+        sockets[connection]!.write(requests[sent % requests.length]!);
         sent++;
       }
       if (sent === received && nextMs() >= seconds * 1000) resolve(bySecond);
     };
-    for (const [partition, socket] of sockets.entries()) {
+    for (const [connection, socket] of sockets.entries()) {
       socket.on("error", reject).on("close", () => reject(new Error("the server closed a connection")));
       readFrames(socket, (frame) => {
-        const sentMs = sendTimes[partition]!.shift()!;
+        const sentMs = sendTimes[connection]!.shift()!;
         const second = Math.floor(sentMs / 1000);
         bySecond[second] ??= [];
         bySecond[second].push(performance.now() - startMs - sentMs);

@@ -10,6 +10,7 @@ export interface Turn {
   /** CPU seconds per gigabyte. */
   readonly cpuSPerGb: number;
   readonly cpuUsPerRecord?: number;
+  readonly cpuMsPerOperation?: number;
   /** The fraction of Chronik's CPU time that went to garbage collection. */
   readonly collectorShare?: number;
   /** The fraction of Chronik's CPU time that its main threads used. */
@@ -33,8 +34,9 @@ export interface WarmUp {
   readonly isSettled: boolean;
 }
 
-/** The results of the cases with the same number of nodes. */
+/** The results of the cases that ran on the same clusters. */
 export interface Results {
+  readonly name: string;
   readonly nodes: number;
   readonly turns: readonly Turn[];
   readonly warmUps: readonly WarmUp[];

@@ -18,7 +18,7 @@ function turn(name: string, contender: string, value: number, rest: Partial<Turn
 function format(turns: readonly Turn[], warmUps: readonly WarmUp[] = []): string[] {
   const names = [...new Set(turns.map(({ contender }) => contender))];
   const memoryBytes = new Map(names.slice(0, 2).map((name, index) => [name, 4 ** index * 1e8]));
-  return formatTable(CASES, [{ nodes: 3, turns, warmUps, memoryBytes }]).split("\n");
+  return formatTable(CASES, [{ name: "3 nodes, shared clusters", nodes: 3, turns, warmUps, memoryBytes }]).split("\n");
 }
 
 const TURNS = [
@@ -40,7 +40,7 @@ test("the table compares each ratio with its target", () => {
     `| ${THROUGHPUT} | collector, % of CPU | 6.00 |  |  | ≤ 5 | 6.00, missed |`,
     `| ${LATENCY} | p99, ms | 25 | 100 |  | ≤ 0.5 × ${KAFKA} | 0.25, met |`,
     `| ${LATENCY} | collector, % of CPU |  |  |  | ≤ 5 | not measured |`,
-    `| 3 nodes, all cases | peak memory, MB | 100 | 400 |  | ≤ 0.333 × ${KAFKA} | 0.25, met |`,
+    `| 3 nodes, shared clusters | peak memory, MB | 100 | 400 |  | ≤ 0.333 × ${KAFKA} | 0.25, met |`,
   ]);
 });
 

@@ -50,12 +50,12 @@ function rowsOf(name: string, [figure, ...targets]: Line, results: Results): Row
   return figures.size === 0 || lacksVariant ? [] : [{ name, figure, figures, targets, backlogged }];
 }
 
-function memoryRow({ nodes, memoryBytes }: Results): Row {
+function memoryRow({ name, memoryBytes }: Results): Row {
   return {
-    name: `${nodes === 1 ? "1 node" : `${nodes} nodes`}, all cases`,
+    name,
     figure: "peak memory, MB",
-    figures: new Map(memoryBytes.entries().map(([name, bytes]) => [name, bytes / 1e6])),
-    targets: [MEMORY_TARGET],
+    figures: new Map(memoryBytes.entries().map(([contender, bytes]) => [contender, bytes / 1e6])),
+    targets: memoryBytes.has(KAFKA) ? [MEMORY_TARGET] : [],
     backlogged: [],
   };
 }

@@ -14,7 +14,6 @@ import { isWarm, repeatIfStolen, type WarmUpTurn } from "./rules.ts";
 const WARM_UP_TURN_S = 2;
 /** Longer, because a JVM drifts slowly, and the open-loop producer takes a while to start. */
 const LONG_WARM_UP_TURN_S = 4;
-const OPEN_LOOP = { rounds: 1, seconds: 30 };
 /** A server below this fraction of a core has finished the background work of its turn. */
 const CALM_CORES = 0.25;
 const CALM_CHECK_MS = 200;
@@ -37,21 +36,20 @@ export interface Schedule extends BenchContext {
 }
 
 /**
- * Reverses the order of the contenders in each round. An open-loop case has one long round. A contender that does not
- * settle is not measured.
+ * Reverses the order of the contenders in each round. A contender that does not settle is not measured.
  */
 export async function measureCase(
   each: Case,
   contenders: readonly Side[],
   schedule: Schedule,
 ): Promise<{ turns: Turn[]; warmUps: WarmUp[] }> {
-  const { rounds, seconds } = each.isOpenLoop ? OPEN_LOOP : schedule;
+  const { rounds, seconds } = each.singleTurnS === undefined ? schedule : { rounds: 1, seconds: each.singleTurnS };
   const take = (contender: Side, forS: number, label: string): Promise<Turn> => {
     return takeTurn(each, { contender, contenders, label }, { ...schedule, seconds: forS });
   };
   if (each.prepare !== undefined) {
     for (const contender of contenders) {
-      await each.prepare(contender);
+      await each.prepare(contender, schedule);
       await quiesce(contender);
     }
   }
@@ -111,16 +109,15 @@ async function takeTurn(
     .filter((other) => other !== contender)
     .map((other) => ({ name: other.name, cores: watchCores(other) }));
   const collectorMs = contender.collectorMs?.();
-  const cpuMs = contender.cpuMs();
-  const eventLoopMs = contender.eventLoopMs?.();
+  const before = { cpuMs: contender.cpuMs(), eventLoopMs: contender.eventLoopMs?.() };
   const compilerMs = contender.compilerMs?.();
   const stolen = watchSteal();
   const ownCores = watchOwnCores();
   const startMs = performance.now();
   const result = await (contender.run ?? each.run)(contender, context);
-  const { value, bytes, records, latency } = result;
+  const { value, bytes, records, operations, latency, since = before } = result;
   const generatorCores = ownCores();
-  const usedMs = contender.cpuMs() - cpuMs;
+  const usedMs = contender.cpuMs() - since.cpuMs;
   // A turn can end early, and the time beyond its duration is mostly the startup of a client.
   const loadS = Math.min(result.loadS ?? context.seconds, (performance.now() - startMs) / 1000);
   loadSeconds.set(contender, loadSeconds.getOrInsert(contender, 0) + loadS);
@@ -133,8 +130,9 @@ async function takeTurn(
     idleCores: Object.fromEntries(idle.map(({ name, cores }) => [name, cores()])),
     ...(contender.name !== DISK && { generatorCores }),
     ...(records !== undefined && { cpuUsPerRecord: (1000 * usedMs) / records }),
+    ...(operations !== undefined && { cpuMsPerOperation: usedMs / operations }),
     ...(collectorMs !== undefined && { collectorShare: (contender.collectorMs!() - collectorMs) / usedMs }),
-    ...(eventLoopMs !== undefined && { eventLoopShare: (contender.eventLoopMs!() - eventLoopMs) / usedMs }),
+    ...(since.eventLoopMs !== undefined && { eventLoopShare: (contender.eventLoopMs!() - since.eventLoopMs) / usedMs }),
     ...(latency !== undefined && { latency }),
     ...(compilerMs !== undefined && { compilerShare: (contender.compilerMs!() - compilerMs) / usedMs }),
   };
