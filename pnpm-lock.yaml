@@ -190,27 +190,12 @@ importers:
       commander:
         specifier: 15.1.0
         version: 15.1.0
-      hysnappy:
-        specifier: 1.1.2
-        version: 1.1.2
       jose:
         specifier: 6.3.3
         version: 6.3.3
-      lz4-napi:
-        specifier: 2.10.0
-        version: 2.10.0
       pino:
         specifier: 10.4.0
         version: 10.4.0
-      snappy:
-        specifier: 7.4.4
-        version: 7.4.4
-      snappyjs:
-        specifier: 0.7.0
-        version: 0.7.0
-      zstddec:
-        specifier: 0.3.4
-        version: 0.3.4
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.6
@@ -293,6 +278,9 @@ importers:
       jks-js:
         specifier: 1.1.7
         version: 1.1.7
+      lz4-napi:
+        specifier: 2.10.0
+        version: 2.10.0
       node-forge:
         specifier: 2.0.1
         version: 2.0.1
@@ -317,6 +305,9 @@ importers:
       size-limit:
         specifier: 14.3.0
         version: 14.3.0
+      snappy:
+        specifier: 7.4.4
+        version: 7.4.4
       tsup:
         specifier: 9.0.0
         version: 9.0.0(postcss@8.5.36)(typescript@7.1.2)(yaml@2.9.1)
@@ -341,27 +332,12 @@ importers:
       commander:
         specifier: 15.1.0
         version: 15.1.0
-      hysnappy:
-        specifier: 1.1.2
-        version: 1.1.2
       jose:
         specifier: 6.3.3
         version: 6.3.3
-      lz4-napi:
-        specifier: 2.10.0
-        version: 2.10.0
       pino:
         specifier: 10.4.0
         version: 10.4.0
-      snappy:
-        specifier: 7.4.4
-        version: 7.4.4
-      snappyjs:
-        specifier: 0.7.0
-        version: 0.7.0
-      zstddec:
-        specifier: 0.3.4
-        version: 0.3.4
     devDependencies:
       '@chronik/backup':
         specifier: workspace:^
@@ -630,18 +606,6 @@ importers:
       hysnappy:
         specifier: 1.1.2
         version: 1.1.2
-      lz4-napi:
-        specifier: 2.10.0
-        version: 2.10.0
-      snappy:
-        specifier: 7.4.4
-        version: 7.4.4
-      snappyjs:
-        specifier: 0.7.0
-        version: 0.7.0
-      zstddec:
-        specifier: 0.3.4
-        version: 0.3.4
 
   packages/console:
     dependencies:
@@ -739,10 +703,6 @@ importers:
         version: link:../testkit
 
   packages/queue:
-    dependencies:
-      snappyjs:
-        specifier: 0.7.0
-        version: 0.7.0
     devDependencies:
       '@chronik/client':
         specifier: workspace:^
@@ -845,9 +805,6 @@ importers:
       memfs:
         specifier: 4.80.2
         version: 4.80.2
-      snappyjs:
-        specifier: 0.7.0
-        version: 0.7.0
     devDependencies:
       '@chronik/broker':
         specifier: workspace:^
@@ -3917,9 +3874,6 @@ packages:
     resolution: {integrity: sha512-F9BsNSAePMi9lloD5+T6TdhnQ9Z4xwH0wf8Hd4Rk3NavI4A5dc/1LV71qF6sxfbeeHq4tWY+VFWfqSND74EZFQ==}
     engines: {node: '>= 10'}
 
-  snappyjs@0.7.0:
-    resolution: {integrity: sha512-u5iEEXkMe2EInQio6Wv9LWHOQYRDbD2O9hzS27GpT/lwfIQhTCnHCTqedqHIHe9ZcvQo+9au6vngQayipz1NYw==}
-
   sonic-boom@4.2.1:
     resolution: {integrity: sha512-w6AxtubXa2wTXAUsZMMWERrsIRAdrK0Sc+FUytWvYAhBJLyuI4llrMIC1DtlNSdI99EI86KZum2MMq3EAZlF9Q==}
 
@@ -4245,9 +4199,6 @@ packages:
 
   zod@4.7.4:
     resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
-
-  zstddec@0.3.4:
-    resolution: {integrity: sha512-3Y/NMP6MNdp9b0fWhjCUGiybog7RC3EbUSIJLWnfjylOvnbuGykeu4zYUuH4IRLy5xI7NytXTHN3CWQKIN3cSg==}
 
 snapshots:
 
@@ -6881,8 +6832,6 @@ snapshots:
       '@napi-rs/snappy-win32-ia32-msvc': 7.4.4
       '@napi-rs/snappy-win32-x64-msvc': 7.4.4
 
-  snappyjs@0.7.0: {}
-
   sonic-boom@4.2.1:
     dependencies:
       atomic-sleep: 1.0.0
@@ -7159,5 +7108,3 @@ snapshots:
       yargs-parser: 21.1.1
 
   zod@4.7.4: {}
-
-  zstddec@0.3.4: {}

@@ -12,13 +12,9 @@ COPY . .
 # Packing also builds the package.
 RUN mkdir /packed && npm pack --pack-destination /packed
 
-# This stage runs on the target platform, so that npm selects the native dependencies for it. They are optional, so npm
-# would not report a missing one: loading them does.
 FROM node:26-slim AS install
 COPY --from=pack /packed /packed
 RUN npm install --global --prefix /opt/chronik --ignore-scripts --no-audit --no-fund /packed/chronik-*.tgz
-WORKDIR /opt/chronik/lib/node_modules/chronik
-RUN node --require lz4-napi --require snappy --eval 0
 
 FROM node:26-slim
 COPY --from=install /opt/chronik /opt/chronik

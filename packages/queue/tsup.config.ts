@@ -1,16 +1,15 @@
 import { cpSync, globSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { defineConfig } from "tsup";
 import { baseOptions, tsc } from "../../config/tsup.base.ts";
-import { inlineDecoders } from "../../config/tsup.codecs.ts";
 import { licenses } from "../../config/tsup.licenses.ts";
 
 /** The only files that may be bundled. Tree shaking must remove the readers of TLS stores and their libraries. */
 const BUNDLED = [
   /^(src|\.\.\/(client|common|crc32c|kafka-protocol))\//,
   /\/(sasl-name|scram-crypto)\.ts$/,
-  /^static-codecs\.ts$|\/(hysnappy|zstddec)\//,
+  /\/hysnappy\//,
 ];
 
 const TIMERS = ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "setImmediate", "clearImmediate"];
@@ -27,15 +26,6 @@ const hasFakeTimers = "clock" in globalThis.setTimeout;
 const ownTimers = hasFakeTimers ? { ${TIMERS.map((name) => `${name}: node_${name}`)} } : globalThis;
 const { ${TIMERS} } = ownTimers;
 const queueMicrotask = hasFakeTimers ? setImmediate : globalThis.queueMicrotask;`;
-
-const staticCodecs: Plugin = {
-  name: "static-codecs",
-  setup(build) {
-    build.onResolve({ filter: /\/libraries\.ts$/ }, ({ importer }) => {
-      return importer.includes(join("common", "src", "compression")) ? { path: resolve("static-codecs.ts") } : null;
-    });
-  },
-};
 
 const checkContents: Plugin = {
   name: "check-contents",
@@ -61,7 +51,7 @@ export default defineConfig({
     options.banner = { js: OWN_TIMERS };
     options.sourcesContent = false;
   },
-  esbuildPlugins: [staticCodecs, inlineDecoders, checkContents, licenses],
+  esbuildPlugins: [checkContents, licenses],
   async onSuccess() {
     await tsc("-p", "tsconfig.build.json");
     await writeCommonJs();

@@ -7,7 +7,6 @@ import { join } from "node:path";
 import type { Plugin } from "esbuild";
 import { defineConfig } from "tsup";
 import { baseOptions, tsc } from "../../config/tsup.base.ts";
-import { inlineDecoders } from "../../config/tsup.codecs.ts";
 import { licenses } from "../../config/tsup.licenses.ts";
 
 /** Chronik's own test code. The simulated disk needs testkit's random number generator, as in `@chronik/wal`. */
@@ -73,7 +72,7 @@ export default defineConfig({
     // Names and lines stay, so stack traces remain readable.
     options.minifySyntax = true;
   },
-  esbuildPlugins: [shareBundle, omitLong, inlineDecoders, checkContents, licenses],
+  esbuildPlugins: [shareBundle, omitLong, checkContents, licenses],
   async onSuccess() {
     await writeDeclarations();
     writeFileSync("dist/cjs/package.json", '{ "type": "commonjs" }\n');

@@ -45,10 +45,7 @@ export interface ConnectionOptions {
   readonly sasl?: SaslOptions | undefined;
 }
 
-/**
- * A compression codec. `lz4` reduces the size only if `lz4-napi` is installed and the application is not bundled.
- * Workers read every codec without that package.
- */
+/** A compression codec. Workers read all of them. */
 export type Compression = "none" | "gzip" | "snappy" | "lz4" | "zstd";
 
 /** The options of a {@link Queue}. */

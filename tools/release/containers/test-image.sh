@@ -32,7 +32,6 @@ clean_up() {
 trap 'clean_up $?' EXIT
 
 start_node
-# The codecs have native code, which differs between the architectures.
 produce 1 100 --compression lz4
 produce 101 200 --compression snappy
 produce 201 300 --compression zstd

@@ -4,7 +4,7 @@ import { getHeapStatistics } from "node:v8";
 const GARBAGE_BYTES_MAX = 16 * 1024 * 1024;
 const NEW_GARBAGE_BYTES_MAX = 2 * 1024 * 1024;
 
-/** Returns the size of this thread's buffers and WebAssembly memories, including uncollected ones. */
+/** Returns the size of this thread's buffers, including uncollected ones. WebAssembly memory does not count. */
 export function externalBytes(): number {
   return getHeapStatistics().external_memory;
 }
@@ -51,7 +51,7 @@ export function collectingGarbage<Job>(handle: (job: Job) => void): (job: Job) =
     checkNew();
     check();
     handle(job);
-    // The target of a weak reference, such as the zstd decoder's memory, survives until the handler has returned.
+    // The target of a weak reference, such as the Snappy decoder's memory, survives until the handler has returned.
     setImmediate(check);
   };
 }

@@ -1,6 +1,5 @@
 import type { Logger } from "@chronik/broker";
 import { unprotectedPeerPortWarning } from "@chronik/security";
-import { warnOfMissingBinaries } from "../adapters/native-parts.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import { memoryWarning } from "./memory-warning.ts";
 import { type OpenFiles, warnOfLowFileLimit } from "./open-files.ts";
@@ -22,7 +21,6 @@ export function logStartupWarnings({ config, peerPort, files }: StartupFacts, lo
   warnOfLowFileLimit(files, { partitions: 0, connectionsMax: configuredConnectionsMax(config) }, logger);
   const lowMemory = memoryWarning(config);
   if (lowMemory !== null) logger.warn(lowMemory);
-  warnOfMissingBinaries(logger);
 }
 
 /** Warns if the partitions of a node exceed its share of the open file limit. */

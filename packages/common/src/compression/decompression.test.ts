@@ -6,7 +6,7 @@ import { compressSync } from "snappy";
 import { describe, expect, it } from "vitest";
 import { compressorFor } from "./compress.ts";
 import { nodeDecompression } from "./decompression.ts";
-import { RETAINED_BYTES } from "./workspace.ts";
+import { RETAINED_BYTES } from "./lz4/workspace.ts";
 
 const plain = Buffer.from("the same sentence over and over, ".repeat(100));
 
@@ -61,16 +61,23 @@ describe("nodeDecompression", () => {
   });
 });
 
-describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("reused memory, %s", async (codec) => {
+describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("round trip, %s", async (codec) => {
   const { decompress, decompressTransient } = nodeDecompression;
   const compress = await compressorFor({ codec, level: 1 });
   const small = compress(plain);
 
-  it("holds transient results, and not those that the caller owns", () => {
+  it("returns results that the caller owns, and that keep no other memory alive", () => {
     const owned = decompress(codec, small, plain.length);
-    const { buffer } = decompressTransient(codec, small, plain.length);
-    expect(decompressTransient(codec, compress(Buffer.alloc(5000)), 5000).buffer === buffer).toBe(true);
+    decompressTransient(codec, compress(Buffer.alloc(5000)), 5000);
     expect(plain.equals(owned)).toBe(true);
+    expect(owned.buffer.byteLength).toBe(plain.length);
+  });
+
+  it("compresses a view of shared memory", () => {
+    const view = new Uint8Array(new SharedArrayBuffer(plain.length + 10), 3, plain.length);
+    view.set(plain);
+    expect(Buffer.compare(compress(view), small)).toBe(0);
+    expect(small.length).toBeLessThan(plain.length / 10);
   });
 
   it("repeats patterns of every short length", () => {
@@ -81,18 +88,25 @@ describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("reused memory, %s", a
     expect(bytes.equals(decompressTransient(codec, compress(bytes), bytes.length))).toBe(true);
   });
 
-  it.each(["repetitive", "incompressible"])("is not kept for a large %s batch", (kind) => {
+  it.each(["repetitive", "incompressible"])("reads a large %s batch up to an exact limit", (kind) => {
     const large = Buffer.alloc(RETAINED_BYTES + 100_000, plain);
     const cipher = createCipheriv("aes-128-ctr", Buffer.alloc(16), Buffer.alloc(16));
     const bytes = kind === "repetitive" ? large : cipher.update(large);
     const packed = compress(bytes);
-    const { buffer } = decompressTransient(codec, small, plain.length);
-    const result = decompressTransient(codec, packed, bytes.length);
-    expect(bytes.equals(result)).toBe(true);
-    expect(result.buffer === buffer).toBe(false);
+    for (const read of [decompress, decompressTransient]) {
+      expect(bytes.equals(read(codec, packed, bytes.length))).toBe(true);
+    }
     expect(() => decompressTransient(codec, packed, bytes.length - 1)).toThrow(RangeError);
-    expect(decompressTransient(codec, small, plain.length).buffer === buffer).toBe(true);
   });
+});
+
+it.each(["gzip", "snappy", "zstd"] as const)("%s: the next call frees a transient result", async (codec) => {
+  const compress = await compressorFor({ codec, level: 1 });
+  const read = (sizeBytes: number) =>
+    nodeDecompression.decompressTransient(codec, compress(Buffer.alloc(sizeBytes)), 2 ** 25);
+  const results = [100_000, 6_000_000, 100, 100].map((sizeBytes) => read(sizeBytes).buffer as ArrayBuffer);
+  // The short ones may be part of the pool that all buffers share.
+  expect(results.map(({ detached }) => detached)).toEqual([true, true, false, false]);
 });
 
 it("uses the replaced decompress of a copy for transient results too", () => {
@@ -112,6 +126,11 @@ describe("snappy", () => {
     ["a declared size that the input cannot reach", [0xff, 0xff, 0xff, 0x7f, 0, 7]],
     ["a copy from before the start", [5, 0, 7, 1, 2]],
     ["a copy with offset 0", [5, 0, 7, 1, 0]],
+    ["a declared size below the real one", [1, 4, 7, 8]],
+    ["a literal of 2^31 bytes", [1, 0xfc, 0xff, 0xff, 0xff, 0x7f, 0, 7]],
+    ["a truncated copy", [5, 0, 97, 1]],
+    ["an offset of 2^32 - 1", [2, 0, 97, 3, 0xff, 0xff, 0xff, 0xff]],
+    ["a literal whose signed length leads back to its tag", [1, 0xfc, 0xfa, 0xff, 0xff, 0xff]],
     ["a literal of 2^32 bytes", [1, 0xfc, 0xff, 0xff, 0xff, 0xff, 0, 7]],
   ])("rejects %s", (_, bytes) => {
     expect(() => read(...bytes)).toThrow("corrupt");

@@ -1,5 +1,5 @@
 import type { CompressionCodec, Decompression } from "@chronik/kafka-protocol";
-import { decompressGzip, decompressGzipMember } from "./gzip/decompress-gzip.ts";
+import { decompressGzip } from "./gzip/decompress-gzip.ts";
 import { decompressLz4 } from "./lz4/decompress-lz4.ts";
 import { decompressSnappy } from "./snappy/decompress-snappy.ts";
 import { decompressZstd } from "./zstd/decompress-zstd.ts";
@@ -8,23 +8,25 @@ import { decompressZstd } from "./zstd/decompress-zstd.ts";
 const BYTES_MAX = 2 ** 30;
 
 /**
+ * The buffer of the last transient result. The next call frees it, so that the allocator reuses its pages while they
+ * are resident and cached. Leaving it to the garbage collector makes decompression a quarter to a half slower.
+ */
+let transientBuffer: WeakRef<ArrayBuffer> | undefined;
+
+/**
  * Decompresses Kafka's codecs. Rejects a batch whose declared or actual size exceeds `bytesMax`. A decoder allocates
  * its memory on first use, because most processes never need it.
  *
  * `decompressTransient` validates new batches, so it accepts only what Java, librdkafka and franz-go all read.
  * `decompress` also reads the batches that earlier releases accepted, which may still be stored, except for zstd
- * frames that are corrupt or have a wrong checksum.
+ * frames that are corrupt, or have a wrong checksum or an oversized block.
  */
 export const nodeDecompression: Required<Decompression> = { decompress, decompressTransient };
 
-/** Like `decompress`, but saves a copy: the result is valid only until the next decompression on this thread. */
-export function decompressToReused(codec: CompressionCodec, bytes: Uint8Array, bytesMax: number): Uint8Array {
-  return decode(codec, bytes, bytesMax, false);
-}
-
 function decompress(codec: CompressionCodec, bytes: Uint8Array, bytesMax: number): Uint8Array {
-  const output = decompressToReused(codec, bytes, bytesMax);
-  if (codec === "none" || codec === "gzip") return output;
+  const output = decode(codec, bytes, bytesMax, false);
+  if (codec === "none" || output.length === output.buffer.byteLength) return output;
+  // The output is part of reused memory, or of a larger buffer that the caller would keep alive.
   const owned = Buffer.allocUnsafeSlow(output.length);
   owned.set(output);
   return owned;
@@ -38,7 +40,14 @@ function decompressTransient(
 ): Uint8Array {
   // A caller that spreads `nodeDecompression` and replaces only `decompress` expects its function to see every batch.
   const own = this?.decompress ?? decompress;
-  return own === decompress ? decode(codec, bytes, bytesMax, true) : own.call(this, codec, bytes, bytesMax);
+  if (own !== decompress) return own.call(this, codec, bytes, bytesMax);
+  transientBuffer?.deref()?.transfer(0);
+  transientBuffer = undefined;
+  const output = decode(codec, bytes, bytesMax, true);
+  // LZ4 reuses its memory, and a short result may share the pool of `Buffer.allocUnsafe` with other buffers.
+  const hasOwnBuffer = codec !== "none" && codec !== "lz4" && output.length >= Buffer.poolSize / 2;
+  if (hasOwnBuffer) transientBuffer = new WeakRef(output.buffer as ArrayBuffer);
+  return output;
 }
 
 function decode(codec: CompressionCodec, bytes: Uint8Array, bytesMax: number, isStrict: boolean): Uint8Array {
@@ -47,7 +56,7 @@ function decode(codec: CompressionCodec, bytes: Uint8Array, bytesMax: number, is
     case "none":
       return bytes;
     case "gzip":
-      return isStrict ? decompressGzipMember(bytes, limit) : decompressGzip(bytes, limit);
+      return decompressGzip(bytes, limit, isStrict);
     case "snappy":
       return decompressSnappy(bytes, limit, isStrict);
     case "lz4":

@@ -1,2 +1,2 @@
-export { type Compress, compressorFor, lz4Stored } from "./compress.ts";
-export { decompressToReused, nodeDecompression } from "./decompression.ts";
+export { type Compress, compressorFor } from "./compress.ts";
+export { nodeDecompression } from "./decompression.ts";

@@ -1,7 +1,7 @@
 /** The work that the threads do, and that the event loop takes over if they fail. */
 import { gzipSync } from "node:zlib";
 import type { CompressionTarget } from "@chronik/broker";
-import { type Compress, compressorFor, decompressToReused, nodeDecompression } from "@chronik/common/compression";
+import { type Compress, compressorFor, nodeDecompression } from "@chronik/common/compression";
 import {
   type BatchHeader,
   type Compression,
@@ -16,7 +16,7 @@ import {
 
 /** Compaction recompresses the surviving records of a compressed batch with gzip. It handles one batch at a time. */
 export const compactionCodecs: Compression = {
-  decompress: decompressToReused,
+  decompress: nodeDecompression.decompress,
   compress: (_gzip, bytes) => gzipSync(bytes),
 };
 
@@ -45,7 +45,7 @@ export async function recompress({ batch, to }: RecompressionJob): Promise<Uint8
   const read = readBatchHeader(batch);
   if (!read.ok) return null;
   const compression = {
-    decompress: decompressToReused,
+    decompress: nodeDecompression.decompress,
     compress: (_codec: string, bytes: Uint8Array) => compress(bytes),
   };
   try {

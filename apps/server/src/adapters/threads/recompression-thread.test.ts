@@ -2,7 +2,7 @@
 
 import { Worker } from "node:worker_threads";
 import type { BatchRecompressor, CompressionTarget } from "@chronik/broker";
-import { lz4Stored, nodeDecompression } from "@chronik/common/compression";
+import { nodeDecompression } from "@chronik/common/compression";
 import { decodeRecords, encodeBatch } from "@chronik/kafka-protocol";
 import { afterEach, describe, expect, it } from "vitest";
 import { recompressionThread } from "./threads.ts";
@@ -59,10 +59,4 @@ describe("recompressionThread", () => {
     await expectAll(recompressionThread({ logger, start }));
     expect(warnings).toEqual(["the recompression thread failed; the main thread recompresses batches instead"]);
   });
-});
-
-it("lz4 without the native library writes valid frames", () => {
-  const bytes = new Uint8Array(9_000_000).map((_, index) => index % 251);
-  const read = nodeDecompression.decompress("lz4", lz4Stored(bytes), bytes.length);
-  expect(Buffer.compare(read, bytes)).toBe(0);
 });

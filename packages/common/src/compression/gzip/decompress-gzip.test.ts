@@ -1,50 +1,47 @@
 import { crc32, gzipSync } from "node:zlib";
-import { describe, expect, it } from "vitest";
-import { decompressGzip, decompressGzipMember } from "./decompress-gzip.ts";
-import { inflateAllocating, reusingInflate } from "./inflate.ts";
+import { expect, it } from "vitest";
+import { decompressGzip } from "./decompress-gzip.ts";
 
 const member = gzipSync("chronik");
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
+const read = (bytes: Uint8Array, bytesMax = 100): string => text(decompressGzip(bytes, bytesMax, true));
 
-it("reuses a zlib context on this version of Node.js", () => {
-  expect(reusingInflate()).not.toBeNull();
+it("stops at the limit, and works after an error", () => {
+  expect(() => read(member, 6)).toThrow(RangeError);
+  expect(() => read(member.subarray(0, -1))).toThrow("unexpected end");
+  expect(() => read(Buffer.from(member).fill(0xff, 10))).toThrow("invalid block type");
+  expect(read(member, 7)).toBe("chronik");
 });
 
-it("does not use private members that are missing or behave differently", () => {
-  const inert = { _handle: { reset() {}, writeSync() {} }, _writeState: new Uint32Array(2) };
-  for (const stream of [{}, { _handle: {} }, inert]) expect(reusingInflate(stream)).toBeNull();
+it("rejects further members and padding, which are still read from stored batches", () => {
+  for (const parts of [
+    [member, gzipSync("")],
+    [gzipSync(""), member],
+    [member, Buffer.alloc(3)],
+  ]) {
+    expect(() => read(Buffer.concat(parts))).toThrow("Trailing junk");
+    expect(text(decompressGzip(Buffer.concat(parts), 100, false))).toBe("chronik");
+  }
 });
 
-describe.each([
-  ["a reused context", reusingInflate()!],
-  ["the public API", inflateAllocating],
-])("with %s", (_, inflate) => {
-  const read = (bytes: Uint8Array, bytesMax = 100): string => text(decompressGzipMember(bytes, bytesMax, inflate));
+it("reads the optional fields of the header, and verifies its checksum", () => {
+  const header = Buffer.concat([member.subarray(0, 10), Buffer.from("\x02\0xyname\0comment\0")]);
+  header[3] = 0x1e;
+  const sum = crc32(header);
+  const withSum = (low: number): Buffer => Buffer.concat([header, Uint8Array.of(low, sum >> 8), member.subarray(10)]);
+  expect(read(withSum(sum))).toBe("chronik");
+  expect(() => read(withSum(sum ^ 1))).toThrow("header crc mismatch");
+});
 
-  it("stops at the limit, and works after an error", () => {
-    expect(() => read(member, 6)).toThrow(RangeError);
-    expect(() => read(member.subarray(0, -1))).toThrow("truncated");
-    expect(() => read(Buffer.from(member).fill(0xff, 10))).toThrow("invalid block type");
-    expect(read(member, 7)).toBe("chronik");
-  });
-
-  it("rejects further members and padding, which are still read from stored batches", () => {
-    for (const parts of [
-      [member, gzipSync("")],
-      [gzipSync(""), member],
-      [member, Buffer.alloc(3)],
-    ]) {
-      expect(() => read(Buffer.concat(parts))).toThrow("after the first gzip member");
-      expect(text(decompressGzip(Buffer.concat(parts), 100))).toBe("chronik");
-    }
-  });
-
-  it("reads the optional fields of the header, and verifies its checksum", () => {
-    const header = Buffer.concat([member.subarray(0, 10), Buffer.from("\x02\0xyname\0comment\0")]);
-    header[3] = 0x1e;
-    const sum = crc32(header);
-    const withSum = (low: number): Buffer => Buffer.concat([header, Uint8Array.of(low, sum >> 8), member.subarray(10)]);
-    expect(read(withSum(sum))).toBe("chronik");
-    expect(() => read(withSum(sum ^ 1))).toThrow("wrong checksum");
-  });
+it.each([
+  ["name", 0x08],
+  ["comment", 0x10],
+])("rejects a %s of 512 bytes, which is still read from stored batches", (_, flag) => {
+  const withText = (length: number): Buffer => {
+    const header = Buffer.from(member.subarray(0, 10)).fill(flag, 3, 4);
+    return Buffer.concat([header, Buffer.from(`${"a".repeat(length)}\0`), member.subarray(10)]);
+  };
+  expect(read(withText(511))).toBe("chronik");
+  expect(() => read(withText(512))).toThrow("too long");
+  expect(text(decompressGzip(withText(512), 100, false))).toBe("chronik");
 });

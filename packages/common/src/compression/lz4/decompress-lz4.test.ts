@@ -1,8 +1,10 @@
 import * as fc from "fast-check";
 import { compressFrameSync } from "lz4-napi";
 import { describe, expect, it } from "vitest";
+import { compressLz4 } from "./compress-lz4.ts";
 import { decompressLz4 as decompress } from "./decompress-lz4.ts";
 import { Lz4Error } from "./lz4-error.ts";
+import { RETAINED_BYTES } from "./workspace.ts";
 
 const TEXT = `${"chronik ".repeat(40)}a log that replicates itself, ${"ab".repeat(70)}end.`;
 const LIMIT = 1_000_000;
@@ -74,6 +76,13 @@ describe("a frame that some client cannot read is rejected if it is new, and rea
     expect(() => decompress(Uint8Array.from(bytes), LIMIT, true)).toThrow(message);
     expect(() => decompress(Uint8Array.from(bytes), LIMIT, false)).not.toThrow();
   });
+});
+
+it("reuses its memory, but does not keep that of a large batch", () => {
+  const { buffer } = decompressLz4(LZ4, LIMIT);
+  const large = Buffer.alloc(RETAINED_BYTES);
+  expect(decompressLz4(compressLz4(large), large.length).buffer === buffer).toBe(false);
+  expect(decompressLz4(LZ4, LIMIT).buffer === buffer).toBe(true);
 });
 
 it("stops at the limit", () => {

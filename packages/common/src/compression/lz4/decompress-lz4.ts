@@ -1,6 +1,7 @@
-import { tooLarge, Workspace } from "../workspace.ts";
-import { fastSequences } from "./fast-sequences.ts";
+import { tooLarge } from "../too-large.ts";
+import { LAST_LITERALS, LAST_MATCH_BYTES, MATCH_BYTES_MIN } from "./block-format.ts";
 import { Lz4Error } from "./lz4-error.ts";
+import { Workspace } from "./workspace.ts";
 import { xxhash32 } from "./xxhash32.ts";
 
 const MAGIC = 0x184d2204;
@@ -17,10 +18,6 @@ const VERSION_1 = 0b0100_0000;
 const FLAGS_AT = 4;
 const BLOCK_SIZE_AT = 5;
 const CONTENT_SIZE_AT = 6;
-/** A block that has a match ends with at least this many literals. */
-const LAST_LITERALS = 5;
-/** liblz4 rejects a match that starts closer than this to the maximum size of a block. */
-const LAST_MATCH_BYTES = 12;
 /** Larger than any batch. Stops a length from overflowing 32 bits. */
 const LENGTH_MAX = 2 ** 30;
 /** From this length, a call into the runtime is faster than a loop. */
@@ -35,7 +32,7 @@ const OUT_OF_SPACE = -1;
  * @throws Lz4Error if the input is not an LZ4 frame, or RangeError if the result would exceed `bytesMax`.
  */
 export function decompressLz4(input: Uint8Array, bytesMax: number, isStrict: boolean): Uint8Array {
-  const space = new Workspace(input, fastSequences()?.view);
+  const space = new Workspace(input);
   const { start } = space;
   const endMax = start + bytesMax;
   let at = readHeader(space, isStrict);
@@ -121,8 +118,6 @@ function decompressBlock(
   blockBytesMax: number,
 ): number {
   const first = out;
-  const fast = fastSequences();
-  if (view === fast?.view && at < end) [at, out] = fast.decode(at, end, out, limit, floor);
   // `| 0` lets V8 keep the positions in 32-bit registers, without checks for overflow.
   at |= 0;
   end |= 0;
@@ -158,8 +153,8 @@ function decompressBlock(
     }
     const distance = view.getUint16(at, true);
     at = (at + 2) | 0;
-    length = (token & 15) + 4;
-    if (length === 19) {
+    length = (token & 15) + MATCH_BYTES_MIN;
+    if (length === 15 + MATCH_BYTES_MIN) {
       for (let more = 255; more === 255 && length < LENGTH_MAX; length += more) {
         if (at === end) throw truncated();
         more = bytes[at++]!;

@@ -1,4 +1,6 @@
+import { compressSync } from "snappy";
 import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
+import { JAVA_HEADER } from "./java-framing.ts";
 
 const BLOCK = Uint8Array.of(1, 0, 7);
 
@@ -31,10 +33,33 @@ it("replaces its instance after a trap", () => {
   expect([...decompressSnappy(BLOCK, 10, true)]).toEqual([7]);
 });
 
-it("uses the native library without WebAssembly", () => {
+it("shares one instance among a series of large blocks", () => {
+  const { Module, Instance } = Reflect.get(globalThis, "WebAssembly");
+  let instances = 0;
+  class Counted extends Instance {
+    constructor(module: object) {
+      super(module);
+      instances++;
+    }
+  }
+  vi.stubGlobal("WebAssembly", { Module, Instance: Counted });
+  for (const sizeBytes of [6_000_000, 7_000_000, 6_000_000]) {
+    expect(decompressSnappy(compressSync(Buffer.alloc(sizeBytes)), 2 ** 25, true)).toHaveLength(sizeBytes);
+    expect(() => decompressSnappy(compressSync(Buffer.alloc(sizeBytes)).subarray(0, -1), 2 ** 25, true)).toThrow(
+      "corrupt",
+    );
+  }
+  expect(instances).toBe(1);
+});
+
+it("names the remedy if WebAssembly is missing", () => {
   vi.stubGlobal("WebAssembly", undefined);
-  expect([...decompressSnappy(BLOCK, 1, true)]).toEqual([7]);
-  expect(() => decompressSnappy(BLOCK, 0, true)).toThrow(RangeError);
+  expect(() => decompressSnappy(BLOCK, 1, true)).toThrow("without --jitless");
+});
+
+it("rejects a snappy-java header without blocks, which is still read from stored batches", () => {
+  expect(() => decompressSnappy(JAVA_HEADER, 1, true)).toThrow("no block");
+  expect(decompressSnappy(JAVA_HEADER, 1, false)).toHaveLength(0);
 });
 
 it("rejects a literal of 2^32 bytes, but not data that looks like its tag", () => {

@@ -1,17 +1,9 @@
-import { snappyJs } from "../libraries.ts";
-import { loadCodec } from "../load-codec.ts";
-import { instantiateWasm, type WasmMemory, wasmUnavailable } from "../wasm.ts";
-import { snappyWasm } from "../wasm-sources.ts";
-import { RETAINED_BYTES, tooLarge } from "../workspace.ts";
+import { snappyUncompressor } from "hysnappy";
+import { tooLarge } from "../too-large.ts";
+import { hasJavaFraming, JAVA_HEADER } from "./java-framing.ts";
 
-/** The exports of `hysnappy`, a build of snappy-c. */
-interface Decoder {
-  readonly memory: WasmMemory;
-  /** The position from which the memory is unused. */
-  readonly __heap_base: { readonly value: number };
-  /** Returns 0 if the block declares and fills exactly `outputBytes`. Writes no more than that. */
-  uncompress(input: number, inputBytes: number, output: number, outputBytes: number): number;
-}
+/** A WebAssembly instance. Its memory grows to hold a block and its output, and never shrinks. */
+type Decoder = (block: Uint8Array, outputBytes: number) => Uint8Array;
 
 /** The positions of a block in the input. Its elements follow its uncompressed length. */
 interface Block {
@@ -21,64 +13,54 @@ interface Block {
   readonly declaredBytes: number;
 }
 
-type BlockDecoder = (input: Buffer, block: Block) => Uint8Array;
-
-/** The magic number of snappy-java's framing. Kafka's Java clients write it; other clients may not. */
-const JAVA_MAGIC = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0);
-const JAVA_HEADER_BYTES = 16;
 /** The densest element is a copy of 64 bytes, which takes three. */
 const RATIO_MAX = 64 / 3;
 /** The tag and length of a literal of 2^32 bytes. */
 const OVERFLOWING_LITERAL = Uint8Array.of(0xfc, 0xff, 0xff, 0xff, 0xff) as Buffer;
-const PAGE_BYTES = 64 * 1024;
+/** The most memory for a block and its output that a thread keeps while it is idle. */
+const RETAINED_BYTES = 4 * 1024 * 1024;
 
-/** The thread's instance, or the reason why it cannot have one. Undefined until first use, and after a trap. */
-let retained: Decoder | Error | undefined;
+let retained: Decoder | undefined;
+/**
+ * The decoder for larger blocks, until the next full garbage collection. V8 does not report WebAssembly memory as
+ * external memory, so with an instance per block, hundreds could pile up before anything starts a collection.
+ */
+let large: WeakRef<Decoder> | undefined;
 
 /**
- * Decompresses into reused memory either one Snappy block, or snappy-java's framing: a 16-byte header followed by
- * length-prefixed blocks.
+ * Decompresses either one Snappy block, or snappy-java's framing.
  *
  * @param isStrict Also rejects a header that has no blocks.
  * @throws RangeError if the result would exceed `bytesMax`, or Error if the input is not Snappy.
  */
 export function decompressSnappy(bytes: Uint8Array, bytesMax: number, isStrict: boolean): Uint8Array {
   const input = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  if (!hasJavaFraming(input)) {
+    const block = readBlock(input, 0, input.length);
+    if (block.declaredBytes > bytesMax) throw tooLarge(bytesMax);
+    const { buffer, byteOffset, length } = decompressBlock(input, block);
+    return Buffer.from(buffer, byteOffset, length);
+  }
+  if (isStrict && input.length <= JAVA_HEADER.length) throw new Error("no block follows the snappy-java header");
   let outputBytes = 0;
-  forEachBlock(input, isStrict, ({ declaredBytes }) => {
+  for (const { declaredBytes } of framedBlocks(input)) {
     outputBytes += declaredBytes;
     if (outputBytes > bytesMax) throw tooLarge(bytesMax);
-  });
-  const sizeBytes = input.length + outputBytes;
-  retained ??= instantiate(RETAINED_BYTES);
-  const decoder = sizeBytes <= RETAINED_BYTES || retained instanceof Error ? retained : instantiate(sizeBytes);
-  if (decoder instanceof Error) return decompressWithLibrary(input, outputBytes, decoder);
-
-  const inputAt = decoder.__heap_base.value;
-  const memory = new Uint8Array(decoder.memory.buffer);
-  memory.set(input, inputAt);
-  // The 32-bit decoder takes a literal of 2^32 bytes for an empty one, but clients reject it. The same five bytes may
-  // also be part of other elements.
-  const mayOverflow = input.includes(OVERFLOWING_LITERAL);
-  let out = inputAt + input.length;
-  forEachBlock(input, isStrict, (block) => {
-    if (mayOverflow && !isWellFormed(input, block)) throw corrupt();
-    if (uncompress(decoder, inputAt, block, out) !== 0) throw corrupt();
+  }
+  const output = Buffer.allocUnsafe(outputBytes);
+  let out = 0;
+  for (const block of framedBlocks(input)) {
+    output.set(decompressBlock(input, block), out);
     out += block.declaredBytes;
-  });
-  return memory.subarray(inputAt + input.length, out);
+  }
+  return output;
 }
 
-function forEachBlock(input: Buffer, isStrict: boolean, visit: (block: Block) => void): void {
-  if (!JAVA_MAGIC.every((byte, index) => input[index] === byte)) {
-    visit(readBlock(input, 0, input.length));
-    return;
-  }
-  if (isStrict && input.length <= JAVA_HEADER_BYTES) throw new Error("no block follows the snappy-java header");
-  for (let at = JAVA_HEADER_BYTES; at < input.length;) {
+function* framedBlocks(input: Buffer): Generator<Block> {
+  for (let at = JAVA_HEADER.length; at < input.length;) {
     const end = at + 4 + (at + 4 > input.length ? 0 : input.readUInt32BE(at));
     if (end > input.length) throw new Error("a snappy block is longer than the batch");
-    visit(readBlock(input, at + 4, end));
+    yield readBlock(input, at + 4, end);
     at = end;
   }
 }
@@ -94,6 +76,43 @@ function readBlock(input: Uint8Array, start: number, end: number): Block {
   }
   if (declaredBytes > (end - at) * RATIO_MAX) throw corrupt();
   return { start, elementsAt: at, end, declaredBytes };
+}
+
+function decompressBlock(input: Buffer, block: Block): Uint8Array {
+  const bytes = input.subarray(block.start, block.end);
+  // The 32-bit decoder takes a literal of 2^32 bytes for an empty one, but clients reject it. The same five bytes may
+  // also be part of other elements.
+  if (bytes.includes(OVERFLOWING_LITERAL) && !isWellFormed(input, block)) throw corrupt();
+  const decode = decoderFor(bytes.length + block.declaredBytes);
+  try {
+    return decode(bytes, block.declaredBytes);
+  } catch (cause) {
+    // The library reports invalid input with a plain Error.
+    if ((cause as Error).name === "Error") throw corrupt({ cause });
+    // The memory could not grow, or a trap has left the stack of the instance in an unknown state.
+    retained = undefined;
+    large = undefined;
+    throw new Error("the snappy decoder failed", { cause });
+  }
+}
+
+function decoderFor(sizeBytes: number): Decoder {
+  if (sizeBytes <= RETAINED_BYTES) {
+    retained ??= createDecoder();
+    return retained;
+  }
+  const decoder = large?.deref() ?? createDecoder();
+  large = new WeakRef(decoder);
+  return decoder;
+}
+
+function createDecoder(): Decoder {
+  try {
+    return snappyUncompressor();
+  } catch (cause) {
+    const advice = "run Node.js without --jitless, and with --disable-wasm-trap-handler if virtual memory is limited";
+    throw new Error(`cannot start the WebAssembly decoder for snappy: ${advice}`, { cause });
+  }
 }
 
 /**
@@ -123,63 +142,6 @@ function isWellFormed(input: Buffer, { elementsAt, end, declaredBytes }: Block):
   return at === end && out === declaredBytes;
 }
 
-function uncompress(decoder: Decoder, inputAt: number, { start, end, declaredBytes }: Block, output: number): number {
-  try {
-    return decoder.uncompress(inputAt + start, end - start, output, declaredBytes);
-  } catch (cause) {
-    // A trap leaves the stack of the instance in an unknown state.
-    retained = undefined;
-    throw new Error("the snappy decoder failed", { cause });
-  }
-}
-
-function instantiate(sizeBytes: number): Decoder | Error {
-  try {
-    const decoder = instantiateWasm(snappyWasm) as Decoder;
-    decoder.memory.grow(Math.ceil(sizeBytes / PAGE_BYTES) + 1);
-    return decoder;
-  } catch (cause) {
-    return wasmUnavailable("snappy", cause);
-  }
-}
-
-/** Decompresses without WebAssembly. Both libraries allocate each block. */
-function decompressWithLibrary(input: Buffer, outputBytes: number, unavailable: Error): Uint8Array {
-  const uncompressBlock = loadNativeDecoder() ?? loadJavaScriptDecoder();
-  if (uncompressBlock === null) throw unavailable;
-  const output = new Uint8Array(outputBytes);
-  let out = 0;
-  forEachBlock(input, false, (block) => {
-    output.set(uncompressBlock(input, block), out);
-    out += block.declaredBytes;
-  });
-  return output;
-}
-
-/** Loads the native library that the server has for compression. */
-function loadNativeDecoder(): BlockDecoder | null {
-  try {
-    const { uncompressSync } = loadCodec("snappy") as typeof import("snappy");
-    return (input, { start, end }) => uncompressSync(input.subarray(start, end), { asBuffer: true }) as Buffer;
-  } catch {
-    return null;
-  }
-}
-
-/** Loads the library that the queue and the simulator have for compression. */
-function loadJavaScriptDecoder(): BlockDecoder | null {
-  try {
-    const library = snappyJs();
-    return (input, block) => {
-      // `snappyjs` ignores a wrong declared length, and never returns from some literals of 2^31 bytes or more.
-      if (!isWellFormed(input, block)) throw corrupt();
-      return library.uncompress(input.subarray(block.start, block.end));
-    };
-  } catch {
-    return null;
-  }
-}
-
-function corrupt(): Error {
-  return new Error("a snappy block is truncated or corrupt");
+function corrupt(options?: ErrorOptions): Error {
+  return new Error("a snappy block is truncated or corrupt", options);
 }

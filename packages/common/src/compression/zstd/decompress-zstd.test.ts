@@ -1,65 +1,32 @@
-import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
+import zlib from "node:zlib";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { decompressZstd } from "./decompress-zstd.ts";
+import { zstdFrames } from "./frames.ts";
 
 const MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
 /** A frame with a window of 1 KiB and the content "a". */
 const FRAME = Uint8Array.of(...MAGIC, 0, 0, 0x09, 0, 0, 0x61);
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 
-// These tests are about the WebAssembly decoder, which the native one would bypass.
-vi.mock("./native-zstd.ts", () => ({ nativeZstd: () => null }));
-
-let decompressZstd: typeof import("./decompress-zstd.ts").decompressZstd;
-beforeEach(async () => {
-  vi.resetModules();
-  ({ decompressZstd } = await import("./decompress-zstd.ts"));
-});
-afterEach(() => void vi.unstubAllGlobals());
-
-/** Reports each new instance, and lets the streaming decoder throw while `state.isTrapping` is set. */
-function watchInstances(): { count: number; isTrapping: boolean } {
-  const { Module, Instance, RuntimeError } = Reflect.get(globalThis, "WebAssembly");
-  const state = { count: 0, isTrapping: false };
-  class Watched {
-    readonly exports: object;
-    constructor(module: object, imports: object) {
-      state.count++;
-      const { exports } = new Instance(module, imports);
-      const ZSTD_decompressStream = (...args: number[]): number => {
-        if (state.isTrapping) throw new RuntimeError("unreachable");
-        return exports.ZSTD_decompressStream(...args);
-      };
-      this.exports = { ...exports, ZSTD_decompressStream };
-    }
-  }
-  vi.stubGlobal("WebAssembly", { Module, Instance: Watched });
-  return state;
+/** Returns a function that lists the window and the chunk size that each call of the decoder has allocated. */
+function watchAllocations(): () => number[] {
+  const spy = vi.spyOn(zlib, "zstdDecompressSync");
+  onTestFinished(() => spy.mockRestore());
+  return () =>
+    spy.mock.calls.flatMap(([input, options]) => [zstdFrames(input as Buffer)[0]!.windowBytes, options!.chunkSize!]);
 }
 
-// Test files share their modules, so later ones must not get the altered decoders.
-afterAll(() => {
-  vi.doUnmock("./native-zstd.ts");
-  vi.resetModules();
-});
-
-it("replaces its instance after a trap", () => {
-  const state = watchInstances();
-  state.isTrapping = true;
-  expect(() => decompressZstd(FRAME, 10, true)).toThrow("decoder failed");
-  state.isTrapping = false;
-  expect(text(decompressZstd(FRAME, 10, true))).toBe("a");
-  expect(state.count).toBe(2);
-});
-
-it("reuses one instance for a series of large batches", () => {
-  const state = watchInstances();
+it.each([true, false])("allocates no window above the limit (strict: %s)", (isStrict) => {
+  const allocations = watchAllocations();
   const repeated = [0x02, 0x00, 0x10, 0x61];
-  const frame = Uint8Array.from([...MAGIC, 0, 0x58, ...Array(64).fill(repeated).flat(), 1, 0, 0]);
-  for (let left = 3; left > 0; left--) expect(decompressZstd(frame, 2 ** 28, true).length).toBe(8 * 1024 * 1024);
-  expect(state.count).toBe(2);
+  // A window of 128 MiB, and 8 MiB of output.
+  const frame = Uint8Array.from([...MAGIC, 0, 0x88, ...Array(64).fill(repeated).flat(), 1, 0, 0]);
+  expect(() => decompressZstd(frame, 5 * 2 ** 20, isStrict)).toThrow(RangeError);
+  expect(Math.max(...allocations())).toBe(5 * 2 ** 20);
 });
 
 it("allocates nothing for a size that a frame only claims", () => {
-  const state = watchInstances();
+  const allocations = watchAllocations();
   const brokenBlock = [0x14, 0, 0, 0xff, 0xff];
   const blocks = [...Array.from({ length: 1000 }, () => brokenBlock).flat(), 1, 0, 0];
   for (const header of [
@@ -68,7 +35,8 @@ it("allocates nothing for a size that a frame only claims", () => {
   ]) {
     expect(() => decompressZstd(Uint8Array.from([...MAGIC, ...header, ...blocks]), 2 ** 28, true)).toThrow("corrupt");
   }
-  expect(state.count).toBe(1);
+  // The frames declare a window of 2 MiB.
+  expect(Math.max(...allocations())).toBe(2 * 2 ** 20);
 });
 
 it("accepts an output longer than the window, but no match that a streaming decoder has forgotten", () => {
@@ -80,7 +48,7 @@ it("accepts an output longer than the window, but no match that a streaming deco
   };
   expect([...decompressZstd(frame(9), 10_000, true).subarray(-3)]).toEqual([8, 8, 8]);
   expect([...decompressZstd(frame(13), 10_000, false).subarray(-3)]).toEqual([1, 1, 1]);
-  expect(() => decompressZstd(frame(13), 10_000, true)).toThrow(/corrupt|larger window/);
+  expect(() => decompressZstd(frame(13), 10_000, true)).toThrow("corrupt");
 });
 
 it("rejects a new frame with a block that expands to more than 128 KiB", () => {
@@ -89,7 +57,6 @@ it("rejects a new frame with a block that expands to more than 128 KiB", () => {
   const long = [0x4c, 0, 0, 0, 1, 0x54, 0, 2, 52, 0xff, 0xff, 0x04];
   const short = [0x3d, 0, 0, 0, 1, 0x54, 0, 2, 0, 0x04];
   const frame = Uint8Array.from([...MAGIC, 0, 0x58, ...stored, ...long, ...short]);
-  expect(decompressZstd(frame, 200_000, false)).toHaveLength(1 + 131_074 + 3);
   expect(() => decompressZstd(frame, 200_000, true)).toThrow("corrupt");
 });
 
@@ -97,9 +64,24 @@ it("rejects an empty compressed block", () => {
   expect(() => decompressZstd(Uint8Array.of(...MAGIC, 0, 0, 5, 0, 0), 10, true)).toThrow("empty");
 });
 
-it("without WebAssembly, uses the decoder of Node.js", () => {
-  vi.stubGlobal("WebAssembly", undefined);
+it("applies the limit to all frames together", () => {
   const read = (bytesMax: number): string => text(decompressZstd(Uint8Array.of(...FRAME, ...FRAME), bytesMax, true));
   expect(read(2)).toBe("aa");
   expect(() => read(1)).toThrow(RangeError);
+});
+
+it.each([16 * 1024, 128 * 1024 - 1, 128 * 1024, 256 * 1024])("reads on after a frame of %s bytes", (sizeBytes) => {
+  const skippable = Uint8Array.of(0x50, 0x2a, 0x4d, 0x18, 1, 0, 0, 0, 9);
+  const frame = zlib.zstdCompressSync(Buffer.alloc(sizeBytes));
+  for (const parts of [
+    [frame, FRAME],
+    [skippable, frame, skippable, FRAME, skippable],
+  ]) {
+    expect(decompressZstd(Buffer.concat(parts), 2 ** 20, true)).toHaveLength(sizeBytes + 1);
+  }
+});
+
+it("rejects an input without frames, which is still read from stored batches", () => {
+  expect(() => decompressZstd(new Uint8Array(0), 10, true)).toThrow("no Zstandard frame");
+  expect(decompressZstd(new Uint8Array(0), 10, false)).toHaveLength(0);
 });

@@ -1,7 +1,5 @@
 /** Properties of a Zstandard frame that are known before decompression (RFC 8878, section 3.1). */
 export interface ZstdFrame {
-  readonly start: number;
-  readonly end: number;
   /** The position of the window descriptor, or null for a single-segment frame, whose window is its content size. */
   readonly windowAt: number | null;
   readonly windowBytes: number;
@@ -67,9 +65,8 @@ function readFrame(view: DataView, start: number, frames: ZstdFrame[]): number {
     at += 3 + (type === REPEATED_BYTE ? 1 : sizeBytes);
   }
   const windowBytes = windowAt === null ? contentBytes! : windowSize(view.getUint8(windowAt));
-  const end = at + ((descriptor & 0x04) === 0 ? 0 : CHECKSUM_BYTES);
-  frames.push({ start, end, windowAt, windowBytes, contentBytes, contentBytesMax });
-  return end;
+  frames.push({ windowAt, windowBytes, contentBytes, contentBytesMax });
+  return at + ((descriptor & 0x04) === 0 ? 0 : CHECKSUM_BYTES);
 }
 
 function contentSize(view: DataView, at: number, sizeFlag: number): number {
@@ -85,7 +82,9 @@ function windowSize(descriptor: number): number {
   return base + (base / 8) * (descriptor & 7);
 }
 
-/** Returns the descriptor of the smallest power-of-two window of at least this size. */
+/** Returns the descriptor of the smallest window of at least this size, which must be 1 KiB or more. */
 export function windowDescriptor(windowBytes: number): number {
-  return Math.max(0, Math.ceil(Math.log2(windowBytes)) - 10) << 3;
+  const exponent = 31 - Math.clz32(windowBytes);
+  // A fraction of eight eighths carries into the exponent.
+  return ((exponent - 10) << 3) + Math.ceil((windowBytes / 2 ** exponent - 1) * 8);
 }

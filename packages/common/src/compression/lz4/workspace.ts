@@ -1,15 +1,14 @@
-/** The memory that a decoder keeps for the input and output of a batch. Pages become resident when first written. */
+/** The memory that the decoder keeps for the input and output of a batch. Pages become resident when first written. */
 export const RETAINED_BYTES: number = 4 * 1024 * 1024;
 
-/** Unused bytes after the output, because the LZ4 decoder copies whole words. */
+/** Unused bytes after the output, because the decoder copies whole words. */
 const SLACK_BYTES = 16;
 
 let retained: DataView | undefined;
 
 /**
- * The memory in which a batch is decompressed: a copy of the input, followed by the output. It
- * starts as the thread's retained buffer, which holds bytes of earlier batches. A batch that outgrows it moves to a
- * buffer that is not kept.
+ * The memory in which a batch is decompressed: a copy of the input, followed by the output. It starts as the thread's
+ * retained buffer, which holds bytes of earlier batches. A batch that outgrows it moves to a buffer that is not kept.
  */
 export class Workspace {
   view: DataView;
@@ -17,9 +16,8 @@ export class Workspace {
   /** The position at which the input ends and the output starts. */
   readonly start: number;
 
-  /** @param kept A retained buffer to use instead of the shared one. */
-  constructor(input: Uint8Array, kept: DataView = sharedView()) {
-    this.view = input.length + SLACK_BYTES <= RETAINED_BYTES ? kept : allocate(input.length * 2);
+  constructor(input: Uint8Array) {
+    this.view = input.length + SLACK_BYTES <= RETAINED_BYTES ? retainedView() : allocate(input.length * 2);
     this.bytes = new Uint8Array(this.view.buffer);
     this.bytes.set(input);
     this.start = input.length;
@@ -39,7 +37,7 @@ export class Workspace {
   }
 }
 
-function sharedView(): DataView {
+function retainedView(): DataView {
   retained ??= allocate(RETAINED_BYTES);
   return retained;
 }
@@ -51,9 +49,4 @@ function allocate(sizeBytes: number): DataView {
     // The cause is a RangeError, which callers would take for a batch above their limit.
     throw new Error(`cannot allocate ${sizeBytes} bytes to decompress the batch`, { cause });
   }
-}
-
-/** The only RangeError that a decoder may throw. */
-export function tooLarge(bytesMax: number): RangeError {
-  return new RangeError(`the batch holds more than ${bytesMax} bytes`);
 }
