@@ -24,7 +24,10 @@ export interface WalOptions {
    * of both this and `checkpointIntervalMs`. Default 256 MiB, or a sixteenth of the free disk space if that is less.
    */
   readonly checkpointBytes: number;
-  /** Interval between checkpoints, if anything changed. Default 60,000 ms. */
+  /**
+   * Interval between checkpoints, if anything changed. If hundreds of logs have changed, one more checkpoint per interval
+   * starts when appends pause. Default 60,000 ms.
+   */
   readonly checkpointIntervalMs: number;
   /**
    * Timeout for the final checkpoint on close. That checkpoint only saves a replay at the next startup, and it syncs

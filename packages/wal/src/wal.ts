@@ -1,5 +1,6 @@
 import { NEXT_CHECKPOINT_FILE } from "./checkpoint/checkpoint.ts";
 import { Checkpointer, type LogRecord, makeNextCheckpointFile } from "./checkpoint/checkpointer.ts";
+import { MANY_LOGS, PauseTrigger } from "./checkpoint/pause-trigger.ts";
 import { CheckpointTrigger } from "./checkpoint/trigger.ts";
 import { directoryOf } from "./directory-option.ts";
 import { rethrowViolation, startFailure, WalError } from "./errors.ts";
@@ -84,6 +85,7 @@ export class Wal {
   readonly #journal: Journal;
   readonly #checkpointer: Checkpointer;
   readonly #trigger: CheckpointTrigger;
+  readonly #pauseTrigger: PauseTrigger;
   readonly #owner: LogOwner;
   readonly #trash: Trash;
   readonly #retained: RetainedLogs;
@@ -181,6 +183,12 @@ export class Wal {
     this.#journal = recovered.journal;
     const followsFreeSpace = init.options?.checkpointBytes == null;
     this.#trigger = new CheckpointTrigger(this.#journal, wallClock, this.#options, followsFreeSpace);
+    this.#pauseTrigger = new PauseTrigger({
+      timers,
+      checkpointIntervalMs: this.#options.checkpointIntervalMs,
+      changedLogs: () => (this.#checkpointer.running ? 0 : this.#changedLogs()),
+      startCheckpoint: () => this.#startCheckpoint(),
+    });
     this.#owner = recovered.owner;
     this.#nextStream = recovered.nextStream;
     this.#lastStored = recovered.lastStored;
@@ -373,6 +381,7 @@ export class Wal {
     this.#requireOpen();
     this.#closing = true;
     this.#checkpointTimer?.cancel();
+    this.#pauseTrigger.stop();
     this.#blocked.close();
     for (const { log } of this.#records.values()) if (log.state === "online") restoreAllDeleted(log, this.#log);
     for (const { log } of this.#records.values()) log.rejectOperations();
@@ -544,8 +553,9 @@ export class Wal {
   #onGroup(): void {
     this.#journalEnd?.advance(this.#journal.durableSequence);
     this.#context.pool.pace(this.#journal.writtenBytes);
-    if (this.#closing || this.#checkpointer.running) return;
-    if (this.#trigger.isDue(this.#records.size)) this.#startCheckpoint();
+    if (this.#closing) return;
+    if (this.#records.size >= MANY_LOGS) this.#pauseTrigger.appended();
+    if (!this.#checkpointer.running && this.#trigger.isDue(this.#records.size)) this.#startCheckpoint();
   }
 
   /** Removes recovery's copies once a checkpoint covers their batches. */
@@ -582,9 +592,13 @@ export class Wal {
   }
 
   #changed(): boolean {
-    if (this.#deletions !== this.#deletionsCovered) return true;
-    for (const { log, changesCovered } of this.#records.values()) if (log.changes !== changesCovered) return true;
-    return false;
+    return this.#deletions !== this.#deletionsCovered || this.#changedLogs() > 0;
+  }
+
+  #changedLogs(): number {
+    let count = 0;
+    for (const { log, changesCovered } of this.#records.values()) if (log.changes !== changesCovered) count++;
+    return count;
   }
 
   /** Queues leftover deleted directories for removal and preallocates the next checkpoint file. */

@@ -1,6 +1,7 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
+import { readFile } from "../file-io.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 import type { SimDisk } from "../testing/sim-disk.ts";
 
@@ -47,6 +48,21 @@ describe("checkpoints", () => {
     }
     expect(fixture.wal.stats().journalAppendedBytes).toBeGreaterThan(400_000);
     expect(fixture.wal.stats().journalBytes).toBeLessThan(100_000);
+  });
+
+  test("sync the partition.metadata of a new log without replacing the file", () => {
+    const fixture = new WalFixture();
+    const log = fixture.create();
+    const rename = vi.spyOn(fixture.disk, "rename");
+    const path = `${WAL_DIRECTORY}/topic-0/partition.metadata`;
+    const written = readFile(fixture.disk, path);
+    fixture.append(log, {});
+    fixture.checkpoint();
+    expect(rename.mock.calls.map(([, to]) => to)).not.toContain(path);
+    for (let seed = 0; seed < 5; seed++) {
+      fixture.cutPower(seed);
+      expect(readFile(fixture.disk, path)).toEqual(written);
+    }
   });
 
   test("start periodically, but only if something changed", () => {

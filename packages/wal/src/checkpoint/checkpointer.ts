@@ -16,7 +16,7 @@ import { syncDirectory } from "../sync-directory.ts";
 import { asciiText } from "../text.ts";
 import { CHECKPOINT_FILE, CheckpointEncoder, type CheckpointEntry, NEXT_CHECKPOINT_FILE } from "./checkpoint.ts";
 import { writeCopy } from "./checkpoint-files.ts";
-import { replaceFile } from "./replace-file.ts";
+import { overwriteFile, replaceFile } from "./replace-file.ts";
 import { runSlices, runTasks, type Task } from "./tasks.ts";
 
 /** Maximum concurrent syncs. Kept low because they share the disk and the thread pool with the journal. */
@@ -240,9 +240,13 @@ export class Checkpointer {
     }
   }
 
-  /** Rewrites and syncs the file, which log creation wrote without a sync. Only for Kafka's tools, like the epochs. */
+  /**
+   * Rewrites and syncs the file, which log creation wrote without a sync. It need not be replaced atomically: the bytes
+   * are the same, and until this checkpoint is durable, recovery creates the log again.
+   */
   #writeMetadata(log: JournaledLog, done: Done): void {
-    this.#replaceIn(log, PARTITION_METADATA, partitionMetadata(log.topicId), done);
+    const bytes = partitionMetadata(log.topicId);
+    this.#writeIn(log, PARTITION_METADATA, (path, ended) => overwriteFile(this.#init.disk, path, bytes, ended), done);
   }
 
   /** Recovery takes the epochs from the checkpoint. */
@@ -251,17 +255,18 @@ export class Checkpointer {
     const bytes = leaderEpochCheckpoint(log.epochs());
     const text = asciiText(bytes);
     if (text === record.epochsWritten) return done(null);
-    this.#replaceIn(log, LEADER_EPOCH_CHECKPOINT, bytes, (error) => {
+    const replace = (to: string, ended: Done): void =>
+      replaceFile(this.#init.disk, { through: `${to}.tmp`, to, ready: false }, bytes, ended);
+    this.#writeIn(log, LEADER_EPOCH_CHECKPOINT, replace, (error) => {
       if (error === null) record.epochsWritten = text;
       done(error);
     });
   }
 
   /** A full disk (tools then see older contents) and a concurrently deleted log are not errors here. */
-  #replaceIn(log: JournaledLog, name: string, bytes: Uint8Array, done: Done): void {
+  #writeIn(log: JournaledLog, name: string, write: (path: string, ended: Done) => void, done: Done): void {
     if (log.deleted || log.offline) return done(null);
-    const to = `${log.home.directory}/${name}`;
-    replaceFile(this.#init.disk, { through: `${to}.tmp`, to, ready: false }, bytes, (error) => {
+    write(`${log.home.directory}/${name}`, (error) => {
       if (log.store) log.store.directoryDirty = true;
       done(error !== null && (isShortage(error) || log.deleted) ? null : error);
     });

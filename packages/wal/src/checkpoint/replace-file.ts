@@ -15,10 +15,8 @@ export function replaceFile(
   done: Done,
 ): void {
   const { through, to } = paths;
-  let file: DiskFile | null = null;
   const end = (error: Error | null) => {
     try {
-      file?.close();
       if (error) throw error;
       disk.rename(through, to);
     } catch (cause) {
@@ -34,7 +32,25 @@ export function replaceFile(
   };
   try {
     if (!paths.ready) disk.remove(through);
-    file = disk.open(through, disk.exists(through) ? "open" : "create");
+  } catch (error) {
+    return end(error as Error);
+  }
+  overwriteFile(disk, through, bytes, end);
+}
+
+/** Writes to the start of a file, which is created if it is missing, and syncs it. Does not sync the directory. */
+export function overwriteFile(disk: Disk, path: string, bytes: Uint8Array, done: Done): void {
+  let file: DiskFile | null = null;
+  const end: Done = (error) => {
+    try {
+      file?.close();
+    } catch (cause) {
+      return done(cause as Error);
+    }
+    done(error);
+  };
+  try {
+    file = disk.open(path, disk.exists(path) ? "open" : "create");
     file.write([bytes], 0);
     file.datasync(end);
   } catch (error) {
