@@ -8,8 +8,8 @@ export const REPAIR_STEPS_PER_SECOND = 256;
 export const SCAN_RETRY_MS = 1000;
 /** A pause lasts at least this many times as long as the read before it, so a slow or busy disk slows the scan. */
 const PAUSE_PER_READ_MIN = 4;
-/** A small read costs a seek, so it counts as at least this fraction of a full step. */
-const STEP_SHARE_MIN = 1 / 8;
+/** A small read costs a seek and most of the CPU time of a full step, so it counts as at least this fraction of one. */
+const STEP_SHARE_MIN = 1 / 2;
 /** Delay before checking again whether the journal is still overloaded. */
 const OVERLOAD_PAUSE_MS = 1000;
 

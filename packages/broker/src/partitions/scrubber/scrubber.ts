@@ -3,7 +3,7 @@ import type { Wal } from "@chronik/wal";
 import {
   type LogCorruption,
   type LogVerdict,
-  pacingPoint,
+  nextTurn,
   rethrowViolation,
   type ScanPosition,
   Scope,
@@ -307,7 +307,7 @@ export class Scrubber {
     ];
     for (const [at, { log, ...range }] of visits.entries()) {
       // Otherwise many empty logs would all be handled in one event loop turn.
-      yield* pacingPoint();
+      yield* nextTurn();
       if (log === NODE_FILES) {
         // These files have no position of their own. If the node stops now, it continues after them.
         this.#moveTo({ log: visits[at + 1]?.log ?? log, offset: 0, position: 0 });
