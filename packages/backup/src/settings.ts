@@ -1,7 +1,7 @@
 const MIB = 1024 * 1024;
 const HOUR_MS = 3_600_000;
 
-/** Sizes and times that have no setting. A node with little memory reduces the sizes of spans and objects. */
+/** Sizes and times that have no setting. A node with little memory reduces its spans, objects and cached pages. */
 export const DEFAULT_TUNING = {
   /** Target size of a run of batches in a pack, which is the unit of checksums and of reads. */
   spanBytes: 4 * MIB,
@@ -28,6 +28,8 @@ export const DEFAULT_TUNING = {
   thinnedStepMs: HOUR_MS,
   /** Number of segments that a sweep compares with their index. The next one continues with other partitions. */
   auditedSegmentsMax: 20_000,
+  /** Number of pages that a sweep keeps for the next one. Each takes about 2 kB. */
+  sweepPagesMax: 20_000,
   /** How long the background work of a node repeats a failed request before it gives up. */
   retryLimitMs: 60_000,
 };

@@ -4,8 +4,8 @@ import { SMALL } from "../test/wal-rig.ts";
 
 const PARTITIONS = 40;
 
-function manyPartitions(filesOpenMax: number): WalFixture {
-  const fixture = new WalFixture({ options: { ...SMALL, filesOpenMax, checkpointIntervalMs: 1_000_000 } });
+function manyPartitions(filesOpenMax: number, more: { awaitingFilesBytes?: number } = {}): WalFixture {
+  const fixture = new WalFixture({ options: { ...SMALL, filesOpenMax, checkpointIntervalMs: 1_000_000, ...more } });
   for (let partition = 0; partition < PARTITIONS; partition++) fixture.create(partition);
   return fixture;
 }
@@ -58,6 +58,14 @@ describe("more partitions than files that may be open", () => {
 });
 
 describe("a process that temporarily cannot open files", () => {
+  test("rejects appends beyond awaitingFilesBytes", () => {
+    const fixture = manyPartitions(12, { awaitingFilesBytes: 1000 });
+    fixture.disk.plant({ on: "open", code: "EMFILE" });
+    appendToAll(fixture);
+    fixture.scheduler.advance(1000);
+    expect(() => appendToAll(fixture)).toThrow(expect.objectContaining({ code: "overloaded" }));
+  });
+
   test.each(["EMFILE", "ENFILE"] as const)("accepts records, takes no log offline, and loses nothing (%s)", (code) => {
     const fixture = manyPartitions(12);
     appendToAll(fixture);

@@ -53,6 +53,8 @@ export interface WalOptions {
    * Maximum number of open partition files. If most are dirty, writes to other files wait for a sync. Default 3,000.
    */
   readonly filesOpenMax: number;
+  /** Memory for appends to logs that wait for an open file. Beyond it, they are rejected. Default 64 MiB. */
+  readonly awaitingFilesBytes?: number;
   /**
    * Written data is assumed to be in the page cache, and is read synchronously, until this many more bytes were written
    * or read across all logs. Older data is read on another thread. Default 128 MiB.
@@ -89,6 +91,7 @@ const RULES: Record<Exclude<keyof WalOptions, "journal" | "log">, NumberRule> = 
   writebackBytes: SIZE,
   writeBehindBytes: SIZE,
   filesOpenMax: POSITIVE_SIZE,
+  awaitingFilesBytes: SIZE,
   recentBytes: SIZE,
   tailBytes: SIZE,
   sliceBytes: POSITIVE_SIZE,
@@ -113,6 +116,7 @@ export function walOptions(given: Partial<WalOptions> = {}): Required<WalOptions
     writebackBytes: options.writebackBytes ?? 8 * MiB,
     writeBehindBytes: options.writeBehindBytes ?? 32 * MiB,
     filesOpenMax: options.filesOpenMax ?? 3000,
+    awaitingFilesBytes: options.awaitingFilesBytes ?? 64 * MiB,
     recentBytes: options.recentBytes ?? 128 * MiB,
     tailBytes: options.tailBytes ?? 8 * MiB,
     sliceBytes: options.sliceBytes ?? MiB,

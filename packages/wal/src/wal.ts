@@ -154,7 +154,7 @@ export class Wal {
       journalFull: () => this.#journal.diskFull,
       onChange: (diskFull) => defer(() => init.onDiskFull?.(diskFull)),
     });
-    this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log });
+    this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log, bytesMax: this.#options.awaitingFilesBytes });
     this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, this.#hooks.beforeInPlace);
     makeDurableDirectory(disk, directory);
     const syncs = disk.exists(`${directory}/${JOURNAL_END_FILE}`);

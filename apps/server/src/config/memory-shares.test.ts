@@ -32,10 +32,17 @@ describe("memoryShares", () => {
       hasSerialBatchJobs: false,
       hasReadingThread: true,
       hasSmallReads: false,
-      wal: { writeBehindBytes: 32 * MIB, tailBytes: 8 * MIB, recentBytes: (mib / 8) * MIB },
+      wal: {
+        writeBehindBytes: 32 * MIB,
+        tailBytes: 8 * MIB,
+        awaitingFilesBytes: 64 * MIB,
+        recentBytes: (mib / 8) * MIB,
+      },
       replication: { windowBytesMax: 8 * MIB, catchUpWindowBytesMax: 16 * MIB },
-      backup: { segmentBytes: 32 * MIB, objectBytes: 16 * MIB, spanBytes: 4 * MIB },
+      backup: { segmentBytes: 32 * MIB, objectBytes: 16 * MIB, spanBytes: 4 * MIB, sweepPagesMax: 20_000 },
       freeUploadBytes: 112 * MIB,
+      abortedUploadBytes: 256 * MIB,
+      caches: { fetchSessionPartitionsMax: 400_000, aclDecisionsMax: 100_000 },
     });
   });
 
@@ -51,10 +58,12 @@ describe("memoryShares", () => {
       hasSerialBatchJobs: true,
       hasReadingThread: false,
       hasSmallReads: true,
-      wal: { writeBehindBytes: 4 * MIB, tailBytes: MIB },
+      wal: { writeBehindBytes: 4 * MIB, tailBytes: MIB, awaitingFilesBytes: 8 * MIB },
       replication: { windowBytesMax: 2 * MIB, catchUpWindowBytesMax: 4 * MIB },
-      backup: { segmentBytes: 4 * MIB, objectBytes: 2 * MIB, spanBytes: MIB },
+      backup: { segmentBytes: 4 * MIB, objectBytes: 2 * MIB, spanBytes: MIB, sweepPagesMax: 1333 },
       freeUploadBytes: 7 * MIB,
+      abortedUploadBytes: 40 * MIB,
+      caches: { fetchSessionPartitionsMax: 26_666, aclDecisionsMax: 6666 },
     });
   });
 });

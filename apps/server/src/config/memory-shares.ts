@@ -52,13 +52,27 @@ export interface MemoryShares {
   /** Whether clients' sockets are read in small steps. A connection that waits for memory holds one read. */
   readonly hasSmallReads: boolean;
   /** See `WalOptions`. `recentBytes` is in the page cache, which other programs share. */
-  readonly wal: { readonly writeBehindBytes: number; readonly tailBytes: number; readonly recentBytes: number };
+  readonly wal: {
+    readonly writeBehindBytes: number;
+    readonly tailBytes: number;
+    readonly awaitingFilesBytes: number;
+    readonly recentBytes: number;
+  };
   /** What a leader may have in flight to each follower. See `SourceLimits`. */
   readonly replication: { readonly windowBytesMax: number; readonly catchUpWindowBytesMax: number };
   /** The backup holds an object in memory until it is uploaded, so a small node writes smaller ones. */
-  readonly backup: { readonly segmentBytes: number; readonly objectBytes: number; readonly spanBytes: number };
+  readonly backup: {
+    readonly segmentBytes: number;
+    readonly objectBytes: number;
+    readonly spanBytes: number;
+    readonly sweepPagesMax: number;
+  };
   /** Upload buffers that wait for reuse. */
   readonly freeUploadBytes: number;
+  /** Aborted uploads that a blocked store still holds. It exceeds the objects in flight, which may all time out. */
+  readonly abortedUploadBytes: number;
+  /** Numbers of entries. See `BrokerOptions`. */
+  readonly caches: { readonly fetchSessionPartitionsMax: number; readonly aclDecisionsMax: number };
 }
 
 /** @param nodeCount How many nodes share the machine's memory. */
@@ -90,9 +104,16 @@ export function memoryShares({ limitBytes, heapBytes }: MemoryLimits): MemorySha
     hasSerialBatchJobs: scale < 1,
     hasReadingThread: !isTight,
     hasSmallReads: isTight,
-    wal: { writeBehindBytes: mib(32, 4), tailBytes: mib(8), recentBytes: Math.floor(limitBytes * POOL_SHARE) },
+    wal: {
+      writeBehindBytes: mib(32, 4),
+      tailBytes: mib(8),
+      awaitingFilesBytes: mib(64, 8),
+      recentBytes: Math.floor(limitBytes * POOL_SHARE),
+    },
     replication: { windowBytesMax: mib(8, 2), catchUpWindowBytesMax: mib(16, 4) },
-    backup: { segmentBytes: mib(32, 4), objectBytes: mib(16, 2), spanBytes: mib(4) },
+    backup: { segmentBytes: mib(32, 4), objectBytes: mib(16, 2), spanBytes: mib(4), sweepPagesMax: scaled(20_000) },
     freeUploadBytes: mib(112),
+    abortedUploadBytes: mib(256, 40),
+    caches: { fetchSessionPartitionsMax: scaled(400_000), aclDecisionsMax: scaled(100_000) },
   };
 }

@@ -244,7 +244,7 @@ export class Assembly {
     };
     // Parts close in reverse order, so this precedes the threads.
     membership.defer(() => closing.abort());
-    const store = membership.adopt(new Stores(backup?.location ?? null, logger, memory.freeUploadBytes), close);
+    const store = membership.adopt(new Stores(backup?.location ?? null, logger, memory), close);
     const place = this.machine.isTemporary ? undefined : placeOf(this.#options.config, directory);
     const toBroker = { config, raftPort, ...own, logger, privateNetwork, broker: () => broker };
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
@@ -264,6 +264,7 @@ export class Assembly {
       ports: { clock, timers, random, ...LIBRARIES, ...io, logger, onViolation, ...settings },
       options: {
         ...config.broker,
+        ...memory.caches,
         ...own,
         earlierDirectoryIds,
         hasJournalDevice: this.machine.hasJournalDevice?.(directory.path) ?? false,

@@ -3,8 +3,7 @@ import { rejected } from "../error.ts";
 import type { Abort, ByteRange, Content, ListQuery, ObjectStore, OnProgress } from "../ports.ts";
 import { StoreNotices } from "./store-notices.ts";
 import { parseStoreUrl, type StoreLocation } from "./store-url.ts";
-import { ThreadStore } from "./thread-store.ts";
-import { UploadBuffers } from "./upload-buffers.ts";
+import { type StoreMemory, ThreadStore } from "./thread-store.ts";
 
 /** A process's own store, if it has one, and the other backups from which it reads borrowed records. */
 export class Stores implements ObjectStore {
@@ -14,13 +13,10 @@ export class Stores implements ObjectStore {
   readonly #others = new Map<string, ThreadStore>();
   readonly #notices: StoreNotices;
 
-  /**
-   * @param logger Receives what is learned about a store, such as its region.
-   * @param freeBytesMax Maximum total size of the upload buffers that wait for reuse. Default 112 MiB.
-   */
-  constructor(location: StoreLocation | null, logger?: Pick<Logger, "info">, freeBytesMax?: number) {
+  /** @param logger Receives what is learned about a store, such as its region. */
+  constructor(location: StoreLocation | null, logger?: Pick<Logger, "info">, memory?: StoreMemory) {
     this.#notices = new StoreNotices(logger);
-    this.#own = location && new ThreadStore(location, undefined, this.#notices, new UploadBuffers(freeBytesMax));
+    this.#own = location && new ThreadStore(location, undefined, this.#notices, memory);
     this.url = this.#own?.url ?? "<remote.storage.url>";
     this.parameters = this.#own?.parameters ?? "";
   }

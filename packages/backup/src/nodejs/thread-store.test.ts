@@ -2,7 +2,7 @@ import { EventEmitter } from "node:events";
 import { expect, it, vi } from "vitest";
 import { StoreNotices } from "./store-notices.ts";
 import type { StoreLocation } from "./store-url.ts";
-import { ThreadStore } from "./thread-store.ts";
+import { type StoreMemory, ThreadStore } from "./thread-store.ts";
 
 const SIZE_BYTES = 16 * 1024;
 
@@ -30,10 +30,10 @@ const DIRECTORY: StoreLocation = { kind: "directory", url: "file:///backup", pat
 const BUCKET = { kind: "s3", url: "s3://b", bucket: "b", prefix: "", endpoint: undefined, region: undefined } as const;
 
 /** A store whose thread never responds automatically. */
-function fixture(location: StoreLocation, notices?: StoreNotices) {
+function fixture(location: StoreLocation, notices?: StoreNotices, memory?: StoreMemory) {
   const thread = Object.assign(new EventEmitter(), { postMessage: vi.fn(), unref: vi.fn(), terminate: vi.fn() });
   const start = vi.fn((_location: StoreLocation) => thread as never);
-  return { thread, start, store: new ThreadStore(location, start, notices) };
+  return { thread, start, store: new ThreadStore(location, start, notices, memory) };
 }
 
 it.each([
@@ -60,6 +60,15 @@ it("accepts any number of slow uploads, but no more while aborted ones hold too 
   for (const id of [0, 1]) thread.emit("message", { id, value: null });
   store.delete("key", vi.fn());
   expect(thread.postMessage).toHaveBeenLastCalledWith(expect.objectContaining({ operation: "delete" }), []);
+});
+
+it("applies a smaller limit on aborted uploads", async () => {
+  const { store } = fixture(DIRECTORY, undefined, { abortedUploadBytes: 1_000_000 });
+  const abort = store.put("key", { chunks: [new Uint8Array(1_000_001)] }, vi.fn());
+  abort();
+  expect(await new Promise((done) => store.delete("key", done))).toEqual(
+    new Error("earlier requests have not completed"),
+  );
 });
 
 it("starts further threads for a bucket in the region that one has learned, and logs it once", () => {

@@ -10,13 +10,19 @@ import { UploadBuffers } from "./upload-buffers.ts";
 import { UploadQueue } from "./upload-queue.ts";
 
 const WORKER_FILE = "./object-store-worker.cjs";
-/**
- * Bounds the memory that aborted requests hold while the thread is blocked, for example by a network file system. The
- * callers bound the others.
- */
 const ABORTED_BYTES_MAX = 256 * 1024 * 1024;
 /** What a request without a body counts for. */
 const REQUEST_BYTES = 16 * 1024;
+
+export interface StoreMemory {
+  /** Maximum total size of the upload buffers that wait for reuse. Default 112 MiB. */
+  readonly freeUploadBytes?: number;
+  /**
+   * Bounds the memory that aborted requests hold while the thread is blocked, for example by a network file system. The
+   * callers bound the others. Default 256 MiB.
+   */
+  readonly abortedUploadBytes?: number;
+}
 
 interface Request {
   /** Null once it is aborted. */
@@ -39,6 +45,7 @@ export class ThreadStore implements ObjectStore {
   readonly #downloads = new DownloadQueue();
   readonly #uploads = new UploadQueue();
   readonly #notices: StoreNotices;
+  readonly #abortedBytesMax: number;
   #worker: Worker | null = null;
   #nextId = 0;
   #abortedBytes = 0;
@@ -47,9 +54,10 @@ export class ThreadStore implements ObjectStore {
     location: StoreLocation,
     start: (location: StoreLocation) => Worker = startWorker,
     notices = new StoreNotices(),
-    buffers = new UploadBuffers(),
+    memory: StoreMemory = {},
   ) {
-    this.#buffers = buffers;
+    this.#buffers = new UploadBuffers(memory.freeUploadBytes);
+    this.#abortedBytesMax = memory.abortedUploadBytes ?? ABORTED_BYTES_MAX;
     this.#notices = notices;
     this.#startWorker = start;
     this.url = location.url;
@@ -122,7 +130,7 @@ export class ThreadStore implements ObjectStore {
     onProgress: OnProgress | undefined,
     chunks: readonly Uint8Array[] = [],
   ): Abort {
-    if (this.#abortedBytes > ABORTED_BYTES_MAX) {
+    if (this.#abortedBytes > this.#abortedBytesMax) {
       const immediate = setImmediate(() => done(new Error("earlier requests have not completed") as never));
       return () => clearImmediate(immediate);
     }

@@ -9,11 +9,10 @@ import { mapTasks, nextTurn, type Task } from "@chronik/wal/internal";
 import { DATA, dataKey, isSegment, roundOfDataKey, sourceOfObject } from "../bucket/bucket.ts";
 import { decodeChain, decodePage, type Span, spansThrough } from "../bucket/chain.ts";
 import { readSpan } from "../bucket/chain-reader.ts";
+import type { Tuning } from "../settings.ts";
 import { type KeptPoint, REQUESTS_AT_ONCE, type SweepPass } from "./sweep-pass.ts";
 
 const CHAINS_PER_TURN = 200;
-/** About 40 MB. */
-const CACHED_PAGES_MAX = 20_000;
 
 interface References {
   readonly keys: ReadonlySet<string>;
@@ -28,9 +27,11 @@ export class PackSweep {
   #clean = new Set<string>();
   /** The pages that the last sweep has read, and those that this one has. */
   #pages = { last: new Map<string, Span[]>(), current: new Map<string, Span[]>() };
+  #pagesMax = 0;
 
-  *run(pass: SweepPass): Task {
+  *run(pass: SweepPass, { sweepPagesMax }: Pick<Tuning, "sweepPagesMax">): Task {
     const { kept, bucket } = pass;
+    this.#pagesMax = sweepPagesMax;
     this.#pages = { last: this.#pages.current, current: new Map() };
     const listed = yield* bucket.list(DATA);
     const head = yield* this.#references(pass, kept.at(-1)!, 0);
@@ -113,7 +114,7 @@ export class PackSweep {
     const { last, current } = this.#pages;
     const key = `${page.object} ${page.position}`;
     const spans = current.get(key) ?? last.get(key) ?? decodePage(yield* readSpan(bucket, page));
-    if (current.size < CACHED_PAGES_MAX) current.set(key, spans);
+    if (current.size < this.#pagesMax) current.set(key, spans);
     return spansThrough(page, spans);
   }
 }

@@ -77,7 +77,7 @@ export class Sweeper {
     const earlier = names.filter(({ round, object }) => round <= head.round && object !== head.object);
     pass.kept = [...earlier.sort((one, other) => one.round - other.round), head];
     this.oldestRound = pass.kept[0]!.round;
-    yield* this.#packs.run(pass);
+    yield* this.#packs.run(pass, init.settings);
     yield* this.#segments.run(pass, init.settings);
     return pass.finish();
   }
@@ -86,7 +86,7 @@ export class Sweeper {
   *#checkOnly(pass: SweepPass, { head, settings }: SweepInit): Task<number> {
     pass.kept = [head];
     pass.isCheckOnly = true;
-    yield* new PackSweep().run(pass);
+    yield* new PackSweep().run(pass, settings);
     yield* this.#checks.run(pass, settings);
     return pass.finish();
   }

@@ -273,6 +273,10 @@ export interface BrokerOptions {
   readonly fetchBytesMax?: number;
   /** Maximum number of concurrent fetch sessions. Default: 1000. */
   readonly fetchSessionsMax?: number;
+  /** Maximum number of partitions in all fetch sessions. Each takes about 300 bytes. Default: 400,000. */
+  readonly fetchSessionPartitionsMax?: number;
+  /** Maximum number of cached ACL decisions. Each takes up to about 300 bytes. Default: 100,000. */
+  readonly aclDecisionsMax?: number;
   /** Selects the replica for consumers that specify a rack. Default: the leader. */
   readonly replicaSelector?: "leader" | "rackAware";
   /** Memory limit for requests, across all clients. Default: no limit. */

@@ -215,6 +215,8 @@ const OPTIONS: Checks<BrokerOptions> = {
   requestBytesMax: amount,
   fetchBytesMax: omissible(atLeast(1)),
   fetchSessionsMax: omissible(amount),
+  fetchSessionPartitionsMax: omissible(amount),
+  aclDecisionsMax: omissible(amount),
   replicaSelector: omissible(oneOf("leader", "rackAware")),
   queuedRequestBytesMax: omissible(amount),
   queuedResponseBytesMax: omissible(amount),

@@ -4,10 +4,15 @@ import type { OwnedLog } from "./log-owner.ts";
 
 /** About the duration of one or two syncs. */
 const RETRY_MS = 20;
-/** Limit on bytes buffered in memory, across all logs. */
-const BYTES_MAX = 64 * 1024 * 1024;
 /** A warning is logged after this many consecutive retries without progress. */
 const WARN_AFTER_RETRIES = 100;
+
+export interface LogsAwaitingFilesInit {
+  readonly timers: Timers;
+  readonly log: EventLog;
+  /** Limit on bytes buffered in memory, across all logs. */
+  readonly bytesMax: number;
+}
 
 /**
  * Tracks logs that cannot write because too many files are open. Their data is safe in the journal, so they keep
@@ -16,6 +21,7 @@ const WARN_AFTER_RETRIES = 100;
 export class LogsAwaitingFiles {
   readonly #timers: Timers;
   readonly #log: EventLog;
+  readonly #bytesMax: number;
   /** Bytes that each waiting log has accepted since it blocked. */
   readonly #waiting = new Map<OwnedLog, number>();
   #bytes = 0;
@@ -23,9 +29,10 @@ export class LogsAwaitingFiles {
   #failedRetries = 0;
   #closed = false;
 
-  constructor({ timers, log }: { readonly timers: Timers; readonly log: EventLog }) {
+  constructor({ timers, log, bytesMax }: LogsAwaitingFilesInit) {
     this.#timers = timers;
     this.#log = log;
+    this.#bytesMax = bytesMax;
   }
 
   add(log: OwnedLog): void {
@@ -42,7 +49,7 @@ export class LogsAwaitingFiles {
   admit(log: OwnedLog, sizeBytes: number): void {
     const bytes = this.#waiting.get(log);
     if (bytes === undefined) throw new WalError("diskFull", "earlier batches are waiting for disk space");
-    if (this.#bytes > 0 && this.#bytes + sizeBytes > BYTES_MAX)
+    if (this.#bytes > 0 && this.#bytes + sizeBytes > this.#bytesMax)
       throw new WalError("overloaded", `too many open files: ${this.#bytes} bytes are already waiting to be written`);
     this.#waiting.set(log, bytes + sizeBytes);
     this.#bytes += sizeBytes;

@@ -14,6 +14,19 @@ const TOPICS = ["a", "b", "c"];
 const NAMES_VERSION = 12;
 const IDS_VERSION = 13;
 
+it("grants no session for more partitions than fetchSessionPartitionsMax", () => {
+  const sim = new SimNode({ seed: 4, options: { fetchSessionPartitionsMax: 2 } });
+  sim.start();
+  const admin = new SimClient(sim);
+  for (const name of TOPICS) admin.createTopic(name);
+  const getsSession = (topics: readonly string[]): boolean => {
+    const client = new SessionClient(sim, NAMES_VERSION);
+    for (const name of topics) client.want({ name, topicId: "" }, 0);
+    return client.poll().sessionId !== 0;
+  };
+  expect([getsSession(TOPICS), getsSession(TOPICS.slice(0, 1))]).toEqual([false, true]);
+});
+
 describe("a fetch with a session", () => {
   let sim: SimNode;
   let admin: SimClient;
@@ -168,7 +181,10 @@ describe("the sessions of a node", () => {
   function make(limits: { sessionsMax: number; partitionsMax?: number }): FetchSessions {
     let id = 0;
     const clock = { monotonicMs: () => nowMs, nowMs: () => nowMs };
-    return new FetchSessions({ clock, random: { below: () => id++, uuid: () => "" } }, limits);
+    return new FetchSessions(
+      { clock, random: { below: () => id++, uuid: () => "" } },
+      { partitionsMax: 400_000, ...limits },
+    );
   }
 
   class Client {

@@ -9,8 +9,6 @@ const FINAL_EPOCH = -1;
 const ID_BOUND = 2 ** 31 - 1;
 /** As in Kafka, a session younger than this is not evicted, and one that is idle for this long always can be. */
 const EVICTION_MS = 120_000;
-/** Limit across all sessions. A partition takes about 250 bytes. */
-const PARTITIONS_MAX = 400_000;
 
 /** Whether the request is a full fetch rather than an incremental one. */
 export function isFull({ sessionEpoch }: FetchRequest): boolean {
@@ -22,7 +20,7 @@ export function isFull({ sessionEpoch }: FetchRequest): boolean {
  *
  * Invariants:
  * - A connection has at most one session, which is private to it and ends with it.
- * - There are at most `max.incremental.fetch.session.cache.slots` sessions, with at most {@link PARTITIONS_MAX}
+ * - There are at most `max.incremental.fetch.session.cache.slots` sessions, with at most `partitionsMax`
  *   partitions in total. As in Kafka, a new session evicts an idle one, or else one with fewer partitions.
  */
 export class FetchSessions {
@@ -35,11 +33,11 @@ export class FetchSessions {
 
   constructor(
     ports: { readonly clock: Clock; readonly random: Random },
-    limits: { readonly sessionsMax: number; readonly partitionsMax?: number },
+    limits: { readonly sessionsMax: number; readonly partitionsMax: number },
   ) {
     this.#ports = ports;
     this.#sessionsMax = limits.sessionsMax;
-    this.#partitionsMax = limits.partitionsMax ?? PARTITIONS_MAX;
+    this.#partitionsMax = limits.partitionsMax;
   }
 
   get size(): number {

@@ -10,6 +10,7 @@ import { SessionFetch } from "./session-fetch.ts";
 
 /** Kafka's default. */
 const SESSIONS_MAX = 1000;
+const SESSION_PARTITIONS_MAX = 400_000;
 
 /**
  * Fetch (key 1), for consumers.
@@ -36,7 +37,10 @@ export function fetchHandler(
   disk: DiskFetches = new DiskFetches(services.ports.timers),
 ): Handler<typeof fetch> {
   const { ports, options } = services;
-  const sessions = new FetchSessions(ports, { sessionsMax: options.fetchSessionsMax ?? SESSIONS_MAX });
+  const sessions = new FetchSessions(ports, {
+    sessionsMax: options.fetchSessionsMax ?? SESSIONS_MAX,
+    partitionsMax: options.fetchSessionPartitionsMax ?? SESSION_PARTITIONS_MAX,
+  });
   const node: FetchNode = { services, disk, sessions };
   return handler(fetch, (request, context, respond) => {
     services.stats.fetchRequests++;

@@ -1,7 +1,8 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { PersistentMap } from "../../metadata/persistent-map.ts";
 import type { ResourceOperation, ResourceType } from "../../ports.ts";
 import { AclAuthorizer } from "./acl-authorizer.ts";
+import { AclIndex } from "./acl-index.ts";
 import { type Acl, OPERATION, PATTERN, PERMISSION, RESOURCE_TYPE, writeAcl } from "./acls.ts";
 
 /** Parses `allow User:alice read topic orders* from 10.0.0.1`. `orders*` is a prefix, and `from` is optional. */
@@ -143,4 +144,23 @@ it("reports the deciding ACL", () => {
   const { reason } = cluster(["deny User:* read topic pay*", "allow User:a read topic payments"]);
   expect(reason("User:a read topic payments")).toBe("ACL: DENY User:* READ on TOPIC PREFIXED pay from *");
   expect(reason("User:a write topic payments")).toBe("no ACL allows it");
+});
+
+it("caches no more decisions than its limit", () => {
+  const find = vi.spyOn(AclIndex.prototype, "find");
+  const options = { superUsers: new Set<string>(), allowsEveryoneWithoutAcl: false };
+  const acls = PersistentMap.of<string>();
+  const client = { principal: "User:alice", clientHost: "/10.0.0.1", listener: "PLAINTEXT" };
+  const lookupsWith = (decisionsMax: number): number => {
+    const authorizer = new AclAuthorizer(
+      () => options,
+      () => acls,
+      decisionsMax,
+    );
+    find.mockClear();
+    for (let count = 0; count < 20; count++) authorizer.allows(client, "read", "topic", `topic-${count % 10}`);
+    return find.mock.calls.length;
+  };
+  expect([lookupsWith(100), lookupsWith(5)]).toEqual([10, 20]);
+  find.mockRestore();
 });

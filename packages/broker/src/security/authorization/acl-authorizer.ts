@@ -5,7 +5,7 @@ import { AclIndex, type AclQuery, type Finding } from "./acl-index.ts";
 import { describeAcl, OPERATION, PERMISSION, RESOURCE_TYPE } from "./acls.ts";
 import { hostAt } from "./hosts.ts";
 
-/** Size of the decision cache. Clients choose the names, so their number and length are limited. */
+/** Default size of the decision cache. Clients choose the names, so their number and length are limited. */
 const DECISIONS_MAX = 100_000;
 /** The maximum length of a topic name. */
 const NAME_LENGTH_MAX = 249;
@@ -27,6 +27,7 @@ type Decisions = Map<string, boolean>;
 export class AclAuthorizer implements Authorizer {
   readonly #currentOptions: () => AclOptions | undefined;
   readonly #acls: () => PersistentMap<string>;
+  readonly #decisionsMax: number;
   readonly #index = new AclIndex();
   /** The ACLs that the index was built from. */
   #indexed: PersistentMap<string> = PersistentMap.of();
@@ -39,8 +40,14 @@ export class AclAuthorizer implements Authorizer {
   /**
    * @param options Returns the current options, or undefined while everything is allowed.
    * @param acls Returns the current ACLs.
+   * @param decisionsMax The cache is emptied when it has this many decisions.
    */
-  constructor(options: () => AclOptions | undefined, acls: () => PersistentMap<string>) {
+  constructor(
+    options: () => AclOptions | undefined,
+    acls: () => PersistentMap<string>,
+    decisionsMax: number = DECISIONS_MAX,
+  ) {
+    this.#decisionsMax = decisionsMax;
     this.#currentOptions = options;
     this.#acls = acls;
   }
@@ -87,7 +94,7 @@ export class AclAuthorizer implements Authorizer {
     if (acls !== this.#indexed) {
       this.#index.update(PersistentMap.changesBetween(this.#indexed, acls));
       this.#indexed = acls;
-    } else if (this.#cachedCount < DECISIONS_MAX) return;
+    } else if (this.#cachedCount < this.#decisionsMax) return;
     this.#clearCache();
   }
 

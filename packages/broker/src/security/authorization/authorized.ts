@@ -34,12 +34,13 @@ export function hasAuthorizer({ ports, config }: AuthorizingServices): boolean {
 }
 
 /** Returns the program's own authorizer, or else the one that applies the cluster's ACLs while they are enabled. */
-export function authorizerOf({ ports, config, image }: AuthorizingServices): Authorizer {
+export function authorizerOf({ ports, options, config, image }: AuthorizingServices): Authorizer {
   if (ports.authorizer === ALLOWS_ALL) return ALLOWS_ALL;
   if (ports.authorizer !== undefined) return synchronous(ports.authorizer, ports.logger);
   return new AclAuthorizer(
     () => config.options.acls,
     () => image().access.acls,
+    options.aclDecisionsMax,
   );
 }
 
