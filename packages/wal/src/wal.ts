@@ -220,7 +220,8 @@ export class Wal {
     this.#retained.load((key) => this.#records.has(keyOf(key)));
     pool.syncsNow = false;
     const { writeBehindBytes: bytesMax, inPlaceBytesMin } = this.#options;
-    if (bytesMax > 0) pool.writeBehind = new WriteBehind({ disk, directory, timers, defer, bytesMax, inPlaceBytesMin });
+    const limits = { bytesMax, inPlaceBytesMin, buffers: init.buffers };
+    if (bytesMax > 0) pool.writeBehind = new WriteBehind({ disk, directory, timers, defer, ...limits });
     // Logs with batches that recovery had no space for report the full disk, and are retried from now on.
     for (const { log } of recovered.records) if (log.hasBacklog) log.retry();
     this.#journalEnd?.advance(this.#journal.durableSequence);

@@ -132,6 +132,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "an initial voter that lost its disk does not bootstrap",
   "an out-of-order sequence is rejected",
   "buffered segment data is flushed",
+  "a large append is written from its own buffer",
   "committed offsets expire",
   "compaction removes a transaction marker",
   "compaction waits for the disk",

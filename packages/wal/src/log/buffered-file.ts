@@ -1,13 +1,14 @@
 import { assert, isShortage, NotWrittenError } from "../errors.ts";
 import type { DescriptorLoan, DiskFile } from "../ports.ts";
+import { FilePieces } from "./file-pieces.ts";
 import type { Done } from "./types.ts";
 import type { FlushTarget, WriteBehind } from "./write-behind.ts";
 
 /**
- * Parts of this average size (a leader's batches, or a follower's runs of batches) are written at once. A few together
- * are enough to be synced in place, and that sync would have to wait for a flush of the buffer.
+ * Parts of this average size (a leader's batches, or a follower's runs of batches) are not copied, and their flush starts
+ * at once. A few together are enough to be synced in place, and that sync has to wait for the flush.
  */
-const UNBUFFERED_BYTES_MIN = 48 * 1024;
+const BORROWED_BYTES_MIN = 48 * 1024;
 
 /**
  * A segment file whose appends collect in memory and are written in large chunks on another thread. Reads see the
@@ -15,7 +16,7 @@ const UNBUFFERED_BYTES_MIN = 48 * 1024;
  * bytes that a power failure took from the page cache: the journal has them.
  *
  * Invariants:
- * - The pages hold bytes `[start, end)` of the file, and page boundaries are multiples of the page size in the file.
+ * - The buffered bytes are one range, `[start, end)`, of the file.
  * - At most one flush is in flight. It covers `[start, flushEnd)`, and nothing changes that range until it ends.
  * - A flush never starts during an append, which can therefore be undone with `discardFrom`.
  * - Bytes leave the buffer only when they are written or discarded. After a failed flush, the next write or sync
@@ -24,9 +25,7 @@ const UNBUFFERED_BYTES_MIN = 48 * 1024;
 export class BufferedFile implements DiskFile, FlushTarget {
   readonly #file: DiskFile;
   readonly #shared: WriteBehind;
-  readonly #pages: Uint8Array[] = [];
-  #start = 0;
-  #end = 0;
+  readonly #pieces: FilePieces;
   /** Null unless a flush is in flight. */
   #flushEnd: number | null = null;
   #hasFailed = false;
@@ -38,6 +37,7 @@ export class BufferedFile implements DiskFile, FlushTarget {
   constructor(file: DiskFile, shared: WriteBehind) {
     this.#file = file;
     this.#shared = shared;
+    this.#pieces = new FilePieces(shared);
   }
 
   /** Whether a flush is in flight. Its range must not be truncated until it ends. */
@@ -52,49 +52,50 @@ export class BufferedFile implements DiskFile, FlushTarget {
 
   /** Whether bytes below `end` are buffered. */
   holds(end: number): boolean {
-    return !this.#isEmpty && this.#start < end;
+    return !this.#pieces.isEmpty && this.#pieces.start < end;
   }
 
   /** Like {@link write}, but buffers the bytes if they follow the buffered ones and the budget allows it. */
   append(buffers: readonly Uint8Array[], position: number): void {
-    let end = position;
-    for (const bytes of buffers) end += bytes.length;
-    const { pageBytes, flushBytes, inPlaceBytesMin } = this.#shared;
-    const isLarge = end - position >= Math.min(inPlaceBytesMin, buffers.length * UNBUFFERED_BYTES_MIN);
-    if (isLarge || !this.#reserve(position, end)) return this.write(buffers, position);
-    for (const bytes of buffers) {
-      for (let from = 0; from < bytes.length;) {
-        const at = this.#end % pageBytes;
-        const count = Math.min(bytes.length - from, pageBytes - at);
-        this.#pageOf(this.#end).set(count === bytes.length ? bytes : bytes.subarray(from, from + count), at);
-        from += count;
-        this.#end += count;
-      }
-    }
-    this.#shared.appended();
-    if (this.#end - (this.#flushEnd ?? this.#start) >= flushBytes) this.#shared.flushSoon(this, true);
+    let sizeBytes = 0;
+    for (const bytes of buffers) sizeBytes += bytes.length;
+    const shared = this.#shared;
+    const pieces = this.#pieces;
+    const isLarge = sizeBytes >= Math.min(shared.inPlaceBytesMin, buffers.length * BORROWED_BYTES_MIN);
+    const mayBuffer = !this.#hasFailed && !shared.isClosed && sizeBytes > 0 && pieces.continuesAt(position);
+    const isBuffered = mayBuffer && (isLarge ? pieces.borrow(buffers) : pieces.copy(buffers, sizeBytes));
+    if (!isBuffered) return this.write(buffers, position);
+    shared.appended(this);
+    if (isLarge) {
+      SIMULATION: globalThis.chronikSometimes?.("a large append is written from its own buffer");
+      shared.flushSoon(this, false);
+    } else if (pieces.end - (this.#flushEnd ?? pieces.start) >= shared.flushBytes) shared.flushSoon(this, true);
   }
 
   /** Writes synchronously. Until the buffered bytes are flushed, the file may have a hole before these. */
   write(buffers: readonly Uint8Array[], position: number): void {
-    assert(this.#isEmpty || position >= this.#end, "buffered bytes are discarded before they are overwritten");
+    assert(
+      this.#pieces.isEmpty || position >= this.#pieces.end,
+      "buffered bytes are discarded before they are overwritten",
+    );
     if (this.#hasFailed) this.flushNow();
     this.#file.write(buffers, position);
     // Later appends can be buffered again once the buffer is empty.
-    if (!this.#isEmpty) this.#shared.flushSoon(this, false);
+    if (!this.#pieces.isEmpty) this.#shared.flushSoon(this, false);
   }
 
   read(target: Uint8Array, position: number): number {
     const end = position + target.length;
-    if (this.#isEmpty || end <= this.#start || position >= this.#end) return this.#file.read(target, position);
-    let count = Math.max(0, this.#start - position);
+    if (this.#pieces.isEmpty || end <= this.#pieces.start || position >= this.#pieces.end)
+      return this.#file.read(target, position);
+    let count = Math.max(0, this.#pieces.start - position);
     const headBytes = count === 0 ? 0 : this.#file.read(target.subarray(0, count), position);
     if (headBytes < count) return headBytes;
-    for (const bytes of this.#slices(position + count, Math.min(end, this.#end))) {
+    for (const bytes of this.#pieces.slices(position + count, Math.min(end, this.#pieces.end))) {
       target.set(bytes, count);
       count += bytes.length;
     }
-    return end <= this.#end ? count : count + this.#file.read(target.subarray(count), this.#end);
+    return end <= this.#pieces.end ? count : count + this.#file.read(target.subarray(count), this.#pieces.end);
   }
 
   lend(position: number, sizeBytes: number): DescriptorLoan | null {
@@ -102,12 +103,12 @@ export class BufferedFile implements DiskFile, FlushTarget {
   }
 
   #isOnDisk(position: number, sizeBytes: number): boolean {
-    return this.#isEmpty || position + sizeBytes <= this.#start || position >= this.#end;
+    return this.#pieces.isEmpty || position + sizeBytes <= this.#pieces.start || position >= this.#pieces.end;
   }
 
   readLater(target: Uint8Array, position: number, done: (error: Error | null, sizeBytes: number) => void): void {
     if (this.#isOnDisk(position, target.length)) return this.#file.readLater!(target, position, done);
-    const headBytes = Math.max(0, this.#start - position);
+    const headBytes = Math.max(0, this.#pieces.start - position);
     let tailBytes = 0;
     let tailError: Error | null = null;
     try {
@@ -122,15 +123,15 @@ export class BufferedFile implements DiskFile, FlushTarget {
 
   /** Fails with a `NotWrittenError` if the buffered bytes do not fit on the disk. Such a sync may be repeated. */
   datasync(done: Done): void {
-    const end = this.#end;
+    const end = this.#pieces.end;
     const step: Done = (error) => {
       if (error !== null) return done(isShortage(error) ? new NotWrittenError(error.message) : error);
-      if (this.#isEmpty || this.#start >= end) return this.#file.datasync(done);
+      if (this.#pieces.isEmpty || this.#pieces.start >= end) return this.#file.datasync(done);
       if (this.#shared.isClosed) return done(new NotWrittenError("the write-ahead log is closed"));
       this.#waiters.push(step);
       this.startFlush(false);
     };
-    if (this.#isEmpty) step(null);
+    if (this.#pieces.isEmpty) step(null);
     else this.#shared.defer(() => step(null));
   }
 
@@ -141,9 +142,10 @@ export class BufferedFile implements DiskFile, FlushTarget {
 
   /** Writes all buffered bytes synchronously. Those of a flush in flight are written twice. */
   flushNow(): void {
-    if (!this.#isEmpty) this.#file.write(this.#slices(this.#start, this.#end), this.#start);
+    if (!this.#pieces.isEmpty)
+      this.#file.write(this.#pieces.slices(this.#pieces.start, this.#pieces.end), this.#pieces.start);
     this.#hasFailed = false;
-    this.discardFrom(this.#flushEnd ?? this.#start);
+    this.discardFrom(this.#flushEnd ?? this.#pieces.start);
   }
 
   truncate(sizeBytes: number): void {
@@ -154,11 +156,11 @@ export class BufferedFile implements DiskFile, FlushTarget {
   /** Forgets the buffered bytes from `position` on. */
   discardFrom(position: number): void {
     assert(position >= (this.#flushEnd ?? 0), "the range of a flush in flight does not change");
-    if (position < this.#end) this.#keep(this.#start, Math.max(this.#start, position));
+    if (position < this.#pieces.end) this.#keep(this.#pieces.start, Math.max(this.#pieces.start, position));
   }
 
   size(): number {
-    return Math.max(this.#file.size(), this.#isEmpty ? 0 : this.#end);
+    return Math.max(this.#file.size(), this.#pieces.isEmpty ? 0 : this.#pieces.end);
   }
 
   /** Discards the buffered bytes. */
@@ -169,69 +171,30 @@ export class BufferedFile implements DiskFile, FlushTarget {
   }
 
   startFlush(isWholePages: boolean): void {
-    const end = isWholePages ? this.#end - (this.#end % this.#shared.pageBytes) : this.#end;
-    if (this.#flushEnd !== null || end <= this.#start) return;
+    const end = isWholePages ? this.#pieces.end - (this.#pieces.end % this.#shared.pageBytes) : this.#pieces.end;
+    if (this.#flushEnd !== null || end <= this.#pieces.start) return;
     SIMULATION: globalThis.chronikSometimes?.("buffered segment data is flushed");
     this.#flushEnd = end;
     this.#shared.flushStarted();
-    this.#file.writeLater!(this.#slices(this.#start, end), this.#start, (error) => this.#flushed(end, error));
+    this.#file.writeLater!(this.#pieces.slices(this.#pieces.start, end), this.#pieces.start, (error) =>
+      this.#flushed(end, error),
+    );
   }
 
   #flushed(end: number, error: Error | null): void {
     this.#flushEnd = null;
     this.#hasFailed = error !== null;
-    if (error === null || this.#isClosed) this.#keep(end, this.#end);
+    if (error === null || this.#isClosed) this.#keep(end, this.#pieces.end);
     const waiters = this.#waiters;
     this.#waiters = [];
     for (const waiter of waiters) waiter(error);
-    if (error === null && this.#end - this.#start >= this.#shared.flushBytes) this.#shared.flushSoon(this, true);
+    if (error === null && this.#pieces.end - this.#pieces.start >= this.#shared.flushBytes)
+      this.#shared.flushSoon(this, true);
     this.#shared.flushEnded(error !== null);
   }
 
-  get #isEmpty(): boolean {
-    return this.#start === this.#end;
-  }
-
-  /** Takes pages for the range `[position, end)`. Returns false if it must be written synchronously. */
-  #reserve(position: number, end: number): boolean {
-    if (this.#isEmpty) {
-      this.#start = position;
-      this.#end = position;
-    }
-    if (this.#hasFailed || this.#shared.isClosed || position !== this.#end || end === position) return false;
-    const missing = this.#pageCount(this.#start, end) - this.#pages.length;
-    return missing === 0 || this.#shared.takePages(this, this.#pages, missing);
-  }
-
-  /** Shrinks the buffered range and returns the pages outside of it. */
   #keep(start: number, end: number): void {
-    const { pageBytes } = this.#shared;
-    const freed = this.#pages.splice(0, Math.floor(start / pageBytes) - Math.floor(this.#start / pageBytes));
-    freed.push(...this.#pages.splice(start === end ? 0 : this.#pageCount(start, end)));
-    this.#start = start;
-    this.#end = end;
-    this.#shared.returnPages(this, freed, this.#isEmpty);
-  }
-
-  #pageCount(start: number, end: number): number {
-    const { pageBytes } = this.#shared;
-    return Math.ceil(end / pageBytes) - Math.floor(start / pageBytes);
-  }
-
-  #pageOf(position: number): Uint8Array {
-    const { pageBytes } = this.#shared;
-    return this.#pages[Math.floor(position / pageBytes) - Math.floor(this.#start / pageBytes)]!;
-  }
-
-  #slices(start: number, end: number): Uint8Array[] {
-    const { pageBytes } = this.#shared;
-    const slices: Uint8Array[] = [];
-    for (let position = start; position < end;) {
-      const at = position % pageBytes;
-      const count = Math.min(end - position, pageBytes - at);
-      slices.push(this.#pageOf(position).subarray(at, at + count));
-      position += count;
-    }
-    return slices;
+    this.#pieces.keep(start, end);
+    if (start === end) this.#shared.emptied(this);
   }
 }

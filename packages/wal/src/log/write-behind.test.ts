@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { makeBatch } from "../../test/kafka-batch.ts";
 import { segmentFile, WalFixture } from "../../test/wal-fixture.ts";
 import { SMALL } from "../../test/wal-rig.ts";
+import { BufferPool } from "../buffer-pool.ts";
 
 const KIB = 1024;
 const OPTIONS = {
@@ -13,8 +14,8 @@ const OPTIONS = {
 /** With its header, a batch of 100 bytes. */
 const BATCH = { payloadBytes: 39 };
 
-function start(options = {}) {
-  const fixture = new WalFixture({ options: { ...OPTIONS, ...options } });
+function start(options = {}, buffers?: BufferPool) {
+  const fixture = new WalFixture({ options: { ...OPTIONS, ...options }, buffers });
   fixture.disk.writesLater = true;
   fixture.kill();
   const log = fixture.create();
@@ -132,4 +133,58 @@ test("a segment replacement waits for a sync after each step", () => {
     return mustWait;
   });
   expect([waits, fixture.outcomes.errorOf("resumed")]).toEqual([[false, true, false], null]);
+});
+
+describe("large appends in reused buffers", () => {
+  function startWithPool(options = {}) {
+    const buffers = new BufferPool({ bytesMin: 1 });
+    const { fixture, log, writtenBytes } = start({ writeBehindBytes: 1024 * KIB, ...options }, buffers);
+    const appended: Uint8Array[] = [];
+    /** Releases the buffer at once, which poisons it unless the log has borrowed it. */
+    const append = (sizeBytes: number) => {
+      const baseOffset = log.logEndOffset;
+      const batch = makeBatch({ baseOffset, leaderEpoch: 0, fill: baseOffset, payloadBytes: sizeBytes - 61 });
+      const owner = buffers.owner();
+      const bytes = owner.allocate(sizeBytes);
+      bytes.set(batch.bytes);
+      appended.push(batch.bytes);
+      log.appendAsLeader([{ ...batch, bytes }], fixture.outcomes.done(`${baseOffset}`));
+      owner.release();
+      // A read writes the appends that have gathered.
+      return log.read({ offset: 0, bytesMax: 1e9 });
+    };
+    return { fixture, log, writtenBytes, buffers, append, expected: () => Buffer.concat(appended) };
+  }
+
+  test("are written on another thread, between small ones, and are readable meanwhile", () => {
+    const { fixture, writtenBytes, buffers, append, expected } = startWithPool();
+    for (const sizeBytes of [100, 10 * KIB, 100, 1500, 9 * KIB, 20 * KIB, 100]) {
+      const read = append(sizeBytes);
+      expect(expected().equals(read)).toBe(true);
+    }
+    expect(writtenBytes()).toBe(0);
+    fixture.settle();
+    expect(expected().equals(fixture.disk.contents(fixture.file(segmentFile(0))))).toBe(true);
+    expect(buffers.freeBytes).toBeGreaterThan(40 * KIB);
+  });
+
+  test("are written synchronously once their buffers exceed the budget", () => {
+    const { writtenBytes, append } = startWithPool({ writeBehindBytes: 32 * KIB });
+    append(20 * KIB);
+    expect(writtenBytes()).toBe(0);
+    append(20 * KIB);
+    expect(writtenBytes()).toBe(40 * KIB);
+  });
+
+  test.each([1, 2, 3, 4, 5])("survive a power failure after they are acknowledged (seed %i)", (seed) => {
+    const { fixture, log, append, expected } = startWithPool();
+    for (let count = 0; count < 4; count++) {
+      append(10 * KIB);
+      append(100);
+      fixture.settle();
+    }
+    expect(log.durableEndOffset).toBe(8);
+    fixture.cutPower(seed);
+    expect(expected().equals(fixture.log().read({ offset: 0, bytesMax: 1e9 }))).toBe(true);
+  });
 });

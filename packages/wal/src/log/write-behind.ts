@@ -1,4 +1,4 @@
-import type { Defer, Disk, TimerHandle, Timers } from "../ports.ts";
+import type { BufferOwner, Buffers, Defer, Disk, TimerHandle, Timers } from "../ports.ts";
 
 /** The budget is divided into this many pages. */
 const PAGES_MAX = 1024;
@@ -30,14 +30,16 @@ export interface WriteBehindInit {
   readonly defer: Defer;
   /** Total size of the buffers. */
   readonly bytesMax: number;
-  /** Appends of at least this size are not buffered. They are synced in place at once, so a copy would be wasted. */
+  /** Appends of at least this size are not copied. They are synced in place at once, so a copy would be wasted. */
   readonly inPlaceBytesMin: number;
+  /** Large appends that lie in its buffers are borrowed. Default: they are written synchronously. */
+  readonly buffers?: Buffers | undefined;
 }
 
 /**
  * The memory budget and the flush schedule that all buffered segment files of a node share. See `BufferedFile`.
  *
- * When the budget is exhausted or the disk is nearly full, files get no pages and write synchronously. That provides
+ * When the budget is exhausted or the disk is nearly full, files get no memory and write synchronously. That provides
  * backpressure, and a full disk is reported by the append that it affects.
  */
 export class WriteBehind {
@@ -60,6 +62,9 @@ export class WriteBehind {
   };
   #freePages: Uint8Array[] = [];
   #pagesInUse = 0;
+  /** Number of borrowed parts of each buffer. The whole buffer is charged, because none of it can be reused. */
+  readonly #borrowed = new Map<ArrayBufferLike, number>();
+  #borrowedBytes = 0;
   /** Pages that may be taken before the free disk space is checked again. */
   #pagesUntilCheck = 0;
   #hasSpace = true;
@@ -82,29 +87,62 @@ export class WriteBehind {
     return this.#onClosed !== null;
   }
 
-  /** Adds `count` pages to a file's list. Returns false, and adds none, if the file must write synchronously. */
-  takePages(file: FlushTarget, pages: Uint8Array[], count: number): boolean {
-    if (this.#pagesInUse + count > PAGES_MAX || pages.length + count > FILE_PAGES_MAX) return false;
-    this.#timer ??= this.#init.timers.set(FLUSH_INTERVAL_MS, () => this.#endInterval());
-    if (!this.#checkSpace(count)) return false;
-    for (let taken = 0; taken < count; taken++) pages.push(this.#freePages.pop() ?? new Uint8Array(this.pageBytes));
+  /**
+   * Returns null if the file must write synchronously.
+   *
+   * @param heldCount Number of pieces that the file already has.
+   */
+  takePages(count: number, heldCount: number): Uint8Array[] | null {
+    if (heldCount + count > FILE_PAGES_MAX || !this.#admits(count)) return null;
     this.#pagesInUse += count;
-    this.#buffering.add(file);
-    return true;
+    return Array.from({ length: count }, () => this.#freePages.pop() ?? new Uint8Array(this.pageBytes));
   }
 
-  returnPages(file: FlushTarget, pages: readonly Uint8Array[], isEmpty: boolean): void {
-    for (const page of pages) this.#freePages.push(page);
-    this.#pagesInUse -= pages.length;
-    if (!isEmpty) return;
-    this.#buffering.delete(file);
-    this.#due.delete(file);
+  returnPage(page: Uint8Array): void {
+    this.#freePages.push(page);
+    this.#pagesInUse--;
+  }
+
+  /** Whether all these parts may be passed to {@link borrow}. If not, the file must write synchronously. */
+  mayBorrow(parts: readonly Uint8Array[]): boolean {
+    if (!parts.every((bytes) => this.#init.buffers?.isReused(bytes))) return false;
+    let sizeBytes = 0;
+    for (const buffer of new Set(parts.map(({ buffer }) => buffer))) {
+      if (!this.#borrowed.has(buffer)) sizeBytes += buffer.byteLength;
+    }
+    return this.#admits(Math.ceil(sizeBytes / this.pageBytes));
+  }
+
+  borrow(bytes: Uint8Array): BufferOwner {
+    const count = this.#borrowed.get(bytes.buffer) ?? 0;
+    if (count === 0) this.#borrowedBytes += bytes.buffer.byteLength;
+    this.#borrowed.set(bytes.buffer, count + 1);
+    const borrower = this.#init.buffers!.owner();
+    borrower.borrow(bytes);
+    return borrower;
+  }
+
+  giveBack({ buffer }: Uint8Array, borrower: BufferOwner): void {
+    const count = this.#borrowed.get(buffer)! - 1;
+    if (count > 0) this.#borrowed.set(buffer, count);
+    else {
+      this.#borrowed.delete(buffer);
+      this.#borrowedBytes -= buffer.byteLength;
+    }
+    borrower.release();
   }
 
   /** Called for every buffered append. */
-  appended(): void {
+  appended(file: FlushTarget): void {
+    this.#buffering.add(file);
     this.#isQuiet = false;
     this.#quietTimer ??= this.#init.timers.set(QUIET_MS, this.#checkQuiet);
+  }
+
+  /** Called when a file has no buffered bytes left. */
+  emptied(file: FlushTarget): void {
+    this.#buffering.delete(file);
+    this.#due.delete(file);
   }
 
   /** Queues a flush, which never starts synchronously. */
@@ -133,6 +171,12 @@ export class WriteBehind {
     this.#timer?.cancel();
     this.#quietTimer?.cancel();
     if (this.#flushes === 0) done();
+  }
+
+  #admits(pageCount: number): boolean {
+    if (this.#pagesInUse + this.#borrowedBytes / this.pageBytes + pageCount > PAGES_MAX) return false;
+    this.#timer ??= this.#init.timers.set(FLUSH_INTERVAL_MS, () => this.#endInterval());
+    return this.#checkSpace(pageCount);
   }
 
   #checkSpace(count: number): boolean {
