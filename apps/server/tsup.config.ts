@@ -21,7 +21,7 @@ export default defineConfig({
     chronik: "src/chronik.ts",
     "client-commands": "../../packages/cli/src/client-commands.ts",
     index: "src/index.ts",
-    "reading-worker": "src/adapters/threads/reading-worker.ts",
+    "network-worker": "src/adapters/network/network-worker.ts",
     "records-worker": "src/adapters/threads/records-worker.ts",
     "recompression-worker": "src/adapters/threads/recompression-worker.ts",
     "compaction-worker": "src/adapters/threads/compaction-worker.ts",

@@ -105,7 +105,7 @@ export {
 } from "./nodejs/directory-identity.ts";
 export { isUsedDirectory, repairIdentity } from "./nodejs/identity-repair.ts";
 export { whyLinkIsEmpty } from "./nodejs/linked-journals.ts";
-export { SocketConnection } from "./nodejs/socket-connection.ts";
+export { clientHostOf, SocketConnection } from "./nodejs/socket-connection.ts";
 export { runBatchJob } from "./partitions/compaction/batch-job.ts";
 export { SEGMENT_SHARE, volumeSizeOf } from "./partitions/index.ts";
 export { emptyBatch, neutralMarker } from "./partitions/replica/log/batch-framing.ts";
@@ -129,7 +129,10 @@ export {
 } from "./partitions/replica/retention/retention.ts";
 export { leaderEpochAt } from "./partitions/replica/transactions/in-doubt-transactions.ts";
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/transactions/lost-markers.ts";
+export type { FramedInput, ReceivedFrame, ReceivedProgress } from "./ports.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
+export { isSummarized, summarizeRequest } from "./requests/session/batch-summaries.ts";
+export { FrameError, FrameReader } from "./requests/session/frame-reader.ts";
 export { encodeOutbox, outboxIn } from "./schedule/outbox-records.ts";
 export type { OutboxBatch, StoredOutbox } from "./schedule/stored-records.ts";
 export { aclProblem } from "./security/authorization/acl-problems.ts";

@@ -6,8 +6,9 @@ import type {
   RecordRules,
   RecordsReport,
 } from "@chronik/kafka-protocol";
+import type { RecordsSummary } from "@chronik/kafka-protocol/internal";
 import type { NodeId, RaftNetwork } from "@chronik/raft-core";
-import type { Buffers, Disk, ReplicationNetwork, TimerHandle, VerifyingReader } from "@chronik/wal";
+import type { BufferOwner, Buffers, Disk, ReplicationNetwork, TimerHandle, VerifyingReader } from "@chronik/wal";
 import type { ClusterEventListener, Logger, ProduceTracer } from "./monitoring-ports.ts";
 
 export type * from "./monitoring-ports.ts";
@@ -124,8 +125,9 @@ export interface ClientConnection {
    * exceeded; `ClientSession.drained` then follows.
    *
    * @param onWritten May be called once the chunks are no longer referenced. Their memory is then reused.
+   * @param mayTransfer Whether the buffer of a chunk may be transferred to another thread during this call.
    */
-  write(chunks: readonly Uint8Array[], onWritten?: () => void): boolean;
+  write(chunks: readonly Uint8Array[], onWritten?: () => void, mayTransfer?: (chunk: Uint8Array) => boolean): boolean;
   /** The principal from the client's certificate, as in `RequestOrigin.principal`. Default: anonymous. */
   readonly principal?: string;
   /** Marks an in-process client, which is allowed everything. Never set it for a network connection. Default: false. */
@@ -288,6 +290,60 @@ export interface ClientSession {
   drained(): void;
   /** Reports that the connection has closed, whichever side closed it. */
   closed(): void;
+  /**
+   * Replaces {@link data} for a connection whose bytes another thread splits into frames.
+   *
+   * @internal
+   */
+  readonly framed?: FramedInput;
+}
+
+/**
+ * The input of a session, for a caller that runs the `FrameReader` itself.
+ *
+ * @internal
+ */
+export interface FramedInput {
+  readonly frameBytesMax: number;
+  /** The limit on the size of a frame until `ClientConnection.authenticated` is called. */
+  readonly unauthenticatedBytesMax: number;
+  /** Number of bytes that all clients together may still send before the request pool is full. */
+  readonly freeBytes: number;
+  /** Whether complete requests wait to be dispatched. */
+  readonly hasQueued: boolean;
+  receive(progress: ReceivedProgress, frames: readonly ReceivedFrame[]): void;
+  /**
+   * Replaces `ClientSession.drained` if the kernel has accepted the writes at once, although the caller could not know
+   * that when it returned false. Unlike a drain, that does not show that the client reads.
+   */
+  accepted(): void;
+  /** Closes the connection because its byte stream is invalid. */
+  fail(reason: string): void;
+}
+
+/**
+ * What has been read from a connection since the last report. The bytes may be reported before their frames.
+ *
+ * @internal
+ */
+export interface ReceivedProgress {
+  readonly receivedBytes: number;
+  readonly readCount: number;
+  /** Number of bytes, including earlier ones, that belong to the incomplete frame. */
+  readonly partialBytes: number;
+}
+
+/**
+ * A complete request, without its length.
+ *
+ * @internal
+ */
+export interface ReceivedFrame {
+  readonly frame: Uint8Array;
+  /** Null unless the memory is from `BrokerPorts.buffers`. */
+  readonly owner: BufferOwner | null;
+  /** The result of `summarizeRequest`, if the frame has been through it. */
+  readonly summaries?: readonly number[] | undefined;
 }
 
 /** Validates the records of compressed batches on worker threads, because decompression is slow. */
@@ -447,8 +503,18 @@ export interface RequestContext extends RequestOrigin {
    * not from `BrokerPorts.buffers`.
    */
   releaseRequest?(): void;
-  /** Calls back when the response has been written, and never if the connection closes first. */
-  afterResponse?(callback: () => void): void;
+  /**
+   * Returns the summary of a batch in a Produce request, if a network thread has verified its checksum and its records.
+   *
+   * @internal
+   */
+  summaryOf?(batch: Uint8Array): RecordsSummary | undefined;
+  /**
+   * Calls back when the response has been written, and never if the connection closes first.
+   *
+   * @param mayTransfer Whether only the response uses the buffer of a chunk. Default: false.
+   */
+  afterResponse?(callback: () => void, mayTransfer?: (chunk: Uint8Array) => boolean): void;
   /** Called when a Fetch stops waiting for records, so that latency metrics can exclude the wait. */
   woken?(): void;
   /** Closes the connection: the only way to report the failure of a request that gets no response. */
@@ -571,7 +637,7 @@ export interface BrokerPorts {
   readonly network: PeerNetwork;
   /** Decompresses small produced batches, and batches that timestamp lookups or compaction decode. */
   readonly decompression: Decompression;
-  /** Validates large produced batches. Default: {@link decompression}, on the event loop. */
+  /** Validates large produced batches that no network thread has. Default: {@link decompression}, on the event loop. */
   readonly recordsReader?: RecordsReader;
   /** Default: batches are stored as produced. */
   readonly recompressor?: BatchRecompressor;

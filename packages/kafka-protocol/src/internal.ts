@@ -16,7 +16,12 @@ export {
   stampExactTimestamp,
   stampFrame,
 } from "./records/batch-header.ts";
-export { RecordsCheck } from "./records/check-records.ts";
+export {
+  RecordsCheck,
+  type RecordsSummary,
+  reportFromSummary,
+  summarizeBatchRecords,
+} from "./records/check-records.ts";
 export type { CompressionTarget } from "./records/compression.ts";
 export { encodeBatchOf } from "./records/encode-batch.ts";
 export { partitionOf } from "./records/partitioner.ts";

@@ -11,5 +11,6 @@ export { openPeerSecurity, type PeerSecurity, privateSockets } from "./peers/pee
 export { unprotectedPeerPortWarning } from "./peers/unprotected-peer-port.ts";
 export { checkPrefixedSettings, hasKnownPrefix, type NamedListener } from "./prefixed-settings.ts";
 export { type ParsedUser, parseBootstrapUsers } from "./sasl/bootstrap-users.ts";
-export type { ClientHandshakes, SecuredClient } from "./tls/client-handshakes.ts";
+export { ClientHandshakes, type SecuredClient } from "./tls/client-handshakes.ts";
 export { ListenerTls } from "./tls/listener-tls.ts";
+export { type PortableRules, parseRules } from "./tls/portable-rules.ts";

@@ -95,3 +95,18 @@ test("the pool keeps at most 64 MiB, and frees what stays unused for an interval
   expect(mebibytes()).toEqual([0, 72]);
   expect(timers).toEqual([]);
 });
+
+test("an adopted buffer returns to its lender after its last holder, and is not reused here", () => {
+  const pool = new BufferPool();
+  const bytes = new BufferPool().owner().allocate(30 * KIB);
+  const returned: ArrayBufferLike[] = [];
+  const [owner, borrower] = [pool.owner(), pool.owner()];
+  owner.adopt(bytes, (buffer) => returned.push(buffer));
+  expect([owner.holdsAlone(bytes), borrower.holdsAlone(bytes)]).toEqual([true, false]);
+  borrower.borrow(bytes);
+  expect(owner.holdsAlone(bytes)).toBe(false);
+  owner.release();
+  expect(returned).toEqual([]);
+  borrower.release();
+  expect([returned.length, returned[0] === bytes.buffer, pool.freeBytes]).toEqual([1, true, 0]);
+});

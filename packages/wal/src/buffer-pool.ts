@@ -49,6 +49,8 @@ export class BufferPool implements Buffers {
   readonly #free = new Map<number, FreeList>();
   /** Number of holders of each buffer: its owner and its borrowers. */
   readonly #holders = new WeakMap<ArrayBufferLike, number>();
+  /** The adopted buffers that return to another pool. */
+  readonly #lenders = new WeakMap<ArrayBufferLike, (buffer: ArrayBufferLike) => void>();
   #freeBytes = 0;
   #isTrimPlanned = false;
 
@@ -85,10 +87,13 @@ export class BufferPool implements Buffers {
         hold(bytes.buffer);
         return true;
       },
-      adopt: ({ buffer }) => {
+      adopt: ({ buffer }, giveBack) => {
         const { byteLength } = buffer;
-        if (this.#isPooledSize(byteLength) && byteLength === roundedUp(byteLength)) hold(buffer);
+        if (!this.#isPooledSize(byteLength) || byteLength !== roundedUp(byteLength)) return;
+        hold(buffer);
+        if (giveBack !== undefined) this.#lenders.set(buffer, giveBack);
       },
+      holdsAlone: ({ buffer }) => this.#holders.get(buffer) === 1 && held.includes(buffer),
       release: () => {
         if (held.length === 0) return;
         const released = held;
@@ -122,6 +127,8 @@ export class BufferPool implements Buffers {
     // An empty buffer was transferred to another thread.
     if (holders > 0 || byteLength === 0) return;
     SIMULATION: new Uint8Array(buffer).fill(POISON);
+    const giveBack = this.#lenders.get(buffer);
+    if (giveBack !== undefined) return giveBack(buffer);
     const { freeBytesMax = FREE_BYTES_MAX } = this.#options;
     if (this.#freeBytes + byteLength > freeBytesMax) return this.#options.free?.(buffer);
     const list = this.#free.get(byteLength);

@@ -125,8 +125,14 @@ export interface BufferOwner {
   allocate(sizeBytes: number): Uint8Array;
   /** Holds the buffer of another owner too. Returns false, and does nothing, if the bytes are not from this pool. */
   borrow(bytes: Uint8Array): boolean;
-  /** Holds a buffer from {@link allocate} again, after it was transferred to another thread and back. */
-  adopt(bytes: Uint8Array): void;
+  /**
+   * Holds a buffer from {@link allocate} that was transferred from another thread.
+   *
+   * @param giveBack Gets the buffer once all its holders have released it. Default: this pool reuses it.
+   */
+  adopt(bytes: Uint8Array, giveBack?: (buffer: ArrayBufferLike) => void): void;
+  /** Whether it is the only holder of the buffer of these bytes, and holds it once. It may then transfer the buffer. */
+  holdsAlone(bytes: Uint8Array): boolean;
   /** Releases all that it holds. No view of it may be used afterward. The owner itself can be used again. */
   release(): void;
 }

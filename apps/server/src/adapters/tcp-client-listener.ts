@@ -1,10 +1,11 @@
 import type { Server, Socket } from "node:net";
 import type { ClientConnection, ClientSession, Clock, Logger, SaslProvider } from "@chronik/broker";
-import { canonicalAddress, LimitedLog, SocketConnection } from "@chronik/broker/internal";
+import { canonicalAddress, LimitedLog } from "@chronik/broker/internal";
 import type { Address } from "@chronik/common";
-import type { ClientHandshakes, SecuredClient } from "@chronik/security";
-import { receive } from "@chronik/transport-tcp";
+import type { ClientHandshakes } from "@chronik/security";
 import type { Arrival, ConnectionLimiter, WaitingClient } from "./connection-limiter.ts";
+import { type ClientSocket, LocalSocket, type ServedConnection, type SocketContext } from "./network/client-socket.ts";
+import type { NetworkThreads } from "./network/network-threads.ts";
 import { closeServers, openServers } from "./tcp-servers.ts";
 import type { UnauthenticatedConnection, UnauthenticatedConnections } from "./unauthenticated-connections.ts";
 
@@ -21,6 +22,8 @@ export interface TcpClientListenerOptions {
   readonly idleMsMax: number;
   /** See `MemoryShares`. Default false. */
   readonly hasSmallReads?: boolean;
+  /** Default: the event loop serves all connections. */
+  readonly threads?: Pick<NetworkThreads, "adopt"> | undefined;
   /** Default: connections are not encrypted. */
   readonly handshakes?: ClientHandshakes | undefined;
   /** Default: no SASL authentication. */
@@ -39,20 +42,23 @@ const SWEEP_INTERVAL_MS_MAX = 30_000;
  */
 export class TcpClientListener {
   readonly #options: TcpClientListenerOptions;
-  readonly #open = new Set<SocketConnection>();
+  readonly #open = new Set<ServedConnection>();
   /** Sockets that are waiting for a slot. */
-  readonly #waiting = new Map<WaitingClient, Socket>();
+  readonly #waiting = new Map<WaitingClient, ClientSocket>();
   /** Sockets that exceeded their address's creation rate and will be closed after a delay. */
-  readonly #rejected = new Set<Socket>();
+  readonly #rejected = new Set<ClientSocket>();
   /** Sockets that have not completed authentication. */
-  readonly #authenticating = new Map<UnauthenticatedConnection, Socket>();
+  readonly #authenticating = new Map<UnauthenticatedConnection, ClientSocket>();
   readonly #closures: LimitedLog;
+  readonly #context: SocketContext;
   #servers: readonly Server[] = [];
   #sweep: NodeJS.Timeout | undefined;
 
   constructor(options: TcpClientListenerOptions) {
     this.#options = options;
     this.#closures = new LimitedLog({ logger: options.logger, clock: options.clock, isShared: true });
+    const { name: listener, handshakes, hasSmallReads, clock, logger } = options;
+    this.#context = { listener, handshakes, hasSmallReads, clock, logger, closures: this.#closures };
   }
 
   get connectionCount(): number {
@@ -120,9 +126,10 @@ export class TcpClientListener {
     for (const connection of this.#open) connection.destroy();
   }
 
-  #accept(socket: Socket): void {
-    const { name: listener, limiter, unauthenticated, handshakes, sasl } = this.#options;
-    const address = canonicalAddress(socket.remoteAddress ?? "") ?? "";
+  #accept(accepted: Socket): void {
+    const { name: listener, limiter, unauthenticated, threads, handshakes, sasl } = this.#options;
+    const address = canonicalAddress(accepted.remoteAddress ?? "") ?? "";
+    const socket = threads?.adopt(accepted, this.#context) ?? new LocalSocket(accepted, this.#context);
     const rejectDelayMs = limiter.rejectionDelayMs(address);
     if (rejectDelayMs > 0) this.#rejectAfter(socket, rejectDelayMs);
     else if (
@@ -139,17 +146,16 @@ export class TcpClientListener {
     unauthenticated.evictExcess();
   }
 
-  #authenticate(socket: Socket, arrival: Arrival): void {
+  #authenticate(socket: ClientSocket, arrival: Arrival): void {
     const { unauthenticated, handshakes, sasl, clock } = this.#options;
     let isEvicted = false;
     const onAuthenticated = (proceed: () => void) => {
       this.#forgetUnauthenticated(pending);
       this.#acquireSlot(socket, { ...arrival, isRateCounted: true }, proceed);
     };
-    const afterHandshake = (secured?: SecuredClient) => {
-      secured?.socket.on("error", ignore);
-      if (sasl === undefined) return onAuthenticated(() => this.#openSession(socket, secured));
-      this.#openSession(socket, secured, (connection) => {
+    const afterHandshake = () => {
+      if (sasl === undefined) return onAuthenticated(() => this.#openSession(socket));
+      this.#openSession(socket, (connection) => {
         connection.setSuspended(true);
         onAuthenticated(() => connection.setSuspended(false));
       });
@@ -160,14 +166,10 @@ export class TcpClientListener {
         if (handshakes === undefined) return afterHandshake();
         const logClosure = (reason: string) =>
           this.#closures.warn(`client connection closed: ${reason}`, { ...arrival });
-        handshakes.begin(
-          socket,
-          (outcome) => {
-            if ("socket" in outcome) afterHandshake(outcome);
-            else if (outcome.refused !== null && !isEvicted) logClosure(outcome.refused);
-          },
-          logClosure,
-        );
+        socket.secure((result) => {
+          if ("principal" in result) afterHandshake();
+          else if (result.refused !== null && !isEvicted) logClosure(result.refused);
+        }, logClosure);
       },
       evict: () => {
         isEvicted = true;
@@ -175,8 +177,7 @@ export class TcpClientListener {
         socket.destroy();
       },
     };
-    socket.on("error", ignore);
-    socket.once("close", () => this.#forgetUnauthenticated(pending));
+    socket.onClose(() => this.#forgetUnauthenticated(pending));
     this.#authenticating.set(pending, socket);
     unauthenticated.add(pending, clock.monotonicMs());
   }
@@ -187,11 +188,11 @@ export class TcpClientListener {
   }
 
   /** Calls `proceed` when the socket has a slot, which it keeps until it closes. */
-  #acquireSlot(socket: Socket, arrival: Arrival, proceed: () => void): void {
-    if (socket.destroyed) return;
+  #acquireSlot(socket: ClientSocket, arrival: Arrival, proceed: () => void): void {
+    if (socket.isClosed) return;
     const { limiter } = this.#options;
     const enter = () => {
-      socket.once("close", () => limiter.leave(arrival));
+      socket.onClose(() => limiter.leave(arrival));
       proceed();
     };
     if (limiter.take(arrival)) enter();
@@ -199,19 +200,18 @@ export class TcpClientListener {
   }
 
   /** As in Kafka, the close is delayed, which throttles clients that reconnect immediately. */
-  #rejectAfter(socket: Socket, afterMs: number): void {
+  #rejectAfter(socket: ClientSocket, afterMs: number): void {
     if (this.#rejected.size >= this.#options.limiter.waitingMax) return void socket.destroy();
     this.#rejected.add(socket);
-    socket.on("error", ignore);
     const timer = setTimeout(() => socket.destroy(), afterMs);
-    socket.once("close", () => {
+    socket.onClose(() => {
       clearTimeout(timer);
       this.#rejected.delete(socket);
     });
   }
 
   /** As in Kafka, a client that connects while all slots are taken gets no response until one is free. */
-  #keepWaiting(socket: Socket, arrival: Arrival, enter: () => void): void {
+  #keepWaiting(socket: ClientSocket, arrival: Arrival, enter: () => void): void {
     const { limiter, clock } = this.#options;
     const { listener, address } = arrival;
     const closeFor = (reason: string) => {
@@ -231,9 +231,8 @@ export class TcpClientListener {
     };
     if (!limiter.wait(client, clock.monotonicMs()))
       return closeFor("too many clients are waiting for a slot (max.connections, max.connection.creation.rate)");
-    socket.on("error", ignore);
     this.#waiting.set(client, socket);
-    socket.once("close", () => {
+    socket.onClose(() => {
       if (this.#waiting.delete(client)) limiter.cancelWait(client);
     });
     // Warn only for the first waiter.
@@ -245,35 +244,24 @@ export class TcpClientListener {
     this.#closures.warn(`new client connections have to wait: ${why}`, { listener, address });
   }
 
-  /** @param secured The result of the TLS handshake, if the listener encrypts. */
-  #openSession(
-    socket: Socket,
-    secured?: SecuredClient,
-    onAuthenticated?: (connection: SocketConnection) => void,
-  ): void {
-    const { name: listener, sasl, accept, clock, logger, hasSmallReads = false } = this.#options;
-    const streams = secured === undefined ? { socket } : { ...secured, wire: socket };
-    if (streams.socket.destroyed) return;
-    const connection: SocketConnection = new SocketConnection({
-      ...streams,
-      listener,
-      sasl,
-      logger,
-      closures: this.#closures,
-      onAuthenticated: () => onAuthenticated?.(connection),
-    });
+  #openSession(socket: ClientSocket, onAuthenticated?: (connection: ServedConnection) => void): void {
+    const { sasl, accept, logger } = this.#options;
+    let served: ServedConnection | undefined;
     try {
-      const session = accept(connection);
-      this.#open.add(connection);
-      const onClosed = () => this.#open.delete(connection);
-      connection.attach(session, {
-        nowMs: clock.monotonicMs(),
-        onClosed,
-        receive: (from, to) => receive(from, to, { hasSmallReads }),
+      socket.serve({
+        sasl,
+        onAuthenticated: () => onAuthenticated?.(served!),
+        accept: (connection) => {
+          served = connection;
+          const session = accept(connection);
+          this.#open.add(connection);
+          socket.onClose(() => this.#open.delete(connection));
+          return session;
+        },
       });
     } catch (error) {
-      logger.error("a client connection could not be accepted", { client: connection.clientHost, error });
-      streams.socket.destroy();
+      logger.error("a client connection could not be accepted", { client: served?.clientHost, error });
+      socket.destroy();
     }
   }
 
@@ -289,6 +277,3 @@ export class TcpClientListener {
     }
   }
 }
-
-/** Handles errors of a socket that has no session. The `close` event follows and cleans up. */
-function ignore(): void {}

@@ -28,9 +28,8 @@ describe("memoryShares", () => {
       dedupeBytes: 128 * MIB,
       freeBufferBytes: 64 * MIB,
       decompressedBytesMax: 256 * MIB,
-      decompressionThreadsMax: 16,
+      networkThreadsMax: Math.floor((mib - 128) / 240),
       hasSerialBatchJobs: false,
-      hasReadingThread: true,
       hasSmallReads: false,
       wal: {
         writeBehindBytes: 32 * MIB,
@@ -54,9 +53,8 @@ describe("memoryShares", () => {
       dedupeBytes: 8 * MIB,
       freeBufferBytes: 8 * MIB,
       decompressedBytesMax: 32 * MIB,
-      decompressionThreadsMax: 1,
+      networkThreadsMax: 0,
       hasSerialBatchJobs: true,
-      hasReadingThread: false,
       hasSmallReads: true,
       wal: { writeBehindBytes: 4 * MIB, tailBytes: MIB, awaitingFilesBytes: 8 * MIB },
       replication: { windowBytesMax: 2 * MIB, catchUpWindowBytesMax: 4 * MIB },
@@ -102,4 +100,14 @@ describe("the configuration of a small node", () => {
     expect(memoryWarning(configIn(200))).toMatch(/it has 200 MiB\. Raise the memory limit to at least 256 MiB$/);
     expect(memoryWarning(configIn(600, "chronik.nodes=3"))).toMatch(/200 MiB, as one of 3 .* at least 768 MiB$/);
   });
+});
+
+it.each([
+  [256, 4, 0],
+  [512, 4, 1],
+  [1024, 4, 3],
+  [65_536, 12, 12],
+  [65_536, 0, 0],
+])("a node with %i MiB that asks for %i network threads has %i", (mib, wanted, count) => {
+  expect(configIn(mib, `num.network.threads=${wanted}`).networkThreads).toEqual({ count, isDefault: false });
 });

@@ -43,12 +43,10 @@ export interface MemoryShares {
   readonly freeBufferBytes: number;
   /** The size to which a produced batch may expand. */
   readonly decompressedBytesMax: number;
-  /** The event loop cannot append batches as fast as more than the full number would validate them. */
-  readonly decompressionThreadsMax: number;
+  /** The limit of `num.network.threads`. Each thread has a heap, and the garbage of its decoders. */
+  readonly networkThreadsMax: number;
   /** Whether validating a huge batch, recompression and compaction take turns, instead of holding a batch each. */
   readonly hasSerialBatchJobs: boolean;
-  /** Whether a thread reads large ranges of the page cache, which the main thread otherwise does. */
-  readonly hasReadingThread: boolean;
   /** Whether clients' sockets are read in small steps. A connection that waits for memory holds one read. */
   readonly hasSmallReads: boolean;
   /** See `WalOptions`. `recentBytes` is in the page cache, which other programs share. */
@@ -100,9 +98,8 @@ export function memoryShares({ limitBytes, heapBytes }: MemoryLimits): MemorySha
     freeBufferBytes: mib(64, 8),
     // Only one batch at a time is this large, and only briefly.
     decompressedBytesMax: Math.min(DECOMPRESSED_BYTES_MAX, Math.floor(budgetBytes / 4)),
-    decompressionThreadsMax: scaled(16),
+    networkThreadsMax: isTight ? 0 : Math.floor(8 * scale),
     hasSerialBatchJobs: scale < 1,
-    hasReadingThread: !isTight,
     hasSmallReads: isTight,
     wal: {
       writeBehindBytes: mib(32, 4),

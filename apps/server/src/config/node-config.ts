@@ -2,6 +2,7 @@
  * Turns merged settings into a validated {@link NodeConfig}. Checks report to a shared `SettingsParser` instead of
  * throwing, so the operator sees all problems in one run.
  */
+import { availableParallelism } from "node:os";
 import { resolve as resolvePath } from "node:path";
 import type { BrokerOptions, NodeConfigSetting } from "@chronik/broker";
 import {
@@ -77,6 +78,8 @@ export interface NodeConfig {
   readonly remoteCacheBytes: number;
   /** The sizes that follow the memory limit. */
   readonly memory: MemoryShares;
+  /** `num.network.threads`, within what the memory allows. */
+  readonly networkThreads: { readonly count: number; readonly isDefault: boolean };
   /** Number of nodes on this machine, including this one. */
   readonly nodeCount: number;
   /** Whether the admin listener serves the test control routes. */
@@ -163,6 +166,7 @@ export function resolveNodeConfig(
     access,
     schemaRegistry,
     memory,
+    networkThreads: { count: values["num.network.threads"], isDefault: !settings.has("num.network.threads") },
     ...remote,
     ...assemble({ ...resolved, bootstrapServers: others }),
   };
@@ -276,7 +280,10 @@ interface Resolved extends Pick<MergedSettings, "settings" | "kept" | "prefixed"
 
 function assemble(
   resolved: Resolved,
-): Omit<NodeConfig, "clusterId" | "access" | "schemaRegistry" | "backup" | "remoteCacheBytes" | "memory"> {
+): Omit<
+  NodeConfig,
+  "clusterId" | "access" | "schemaRegistry" | "backup" | "remoteCacheBytes" | "memory" | "networkThreads"
+> {
   const { values, settings, kept, prefixed, bootstrapServers, listeners, dataDir, identities } = resolved;
   const nodeId = values["node.id"];
   const initialVoters = initialVotersOf(resolved);
@@ -451,14 +458,22 @@ function brokerOptions(
   };
 }
 
+/** On one core, a thread would only add a hop. More than eight would wait for the event loop. */
+function threadsForCores(values: NodeConfigValues): number {
+  const cores = Math.floor(availableParallelism() / values["chronik.nodes"]);
+  return cores < 2 ? 0 : Math.min(cores, 8);
+}
+
 /** Replaces the defaults that follow the memory limit. */
 function withMemoryDefaults(
   values: NodeConfigValues,
   settings: ReadonlyMap<NodeConfigName, Setting>,
-  { queuedBytes, remoteCacheBytes, dedupeBytes }: MemoryShares,
+  { queuedBytes, remoteCacheBytes, dedupeBytes, networkThreadsMax }: MemoryShares,
 ): NodeConfigValues {
+  const threads = settings.has("num.network.threads") ? values["num.network.threads"] : threadsForCores(values);
   return {
     ...values,
+    "num.network.threads": Math.min(threads, networkThreadsMax),
     ...(values["queued.max.request.bytes"] <= 0 && { "queued.max.request.bytes": queuedBytes }),
     ...(values["queued.max.response.bytes"] <= 0 && { "queued.max.response.bytes": queuedBytes }),
     ...(!settings.has("remote.fetch.cache.bytes") && { "remote.fetch.cache.bytes": remoteCacheBytes }),

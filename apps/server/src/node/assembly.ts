@@ -7,14 +7,14 @@ import { nodeHashing } from "@chronik/broker/node";
 import { type Address, formatAddress } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
 import type { TcpPeerNetwork } from "@chronik/transport-tcp";
+import type { Buffers } from "@chronik/wal";
 import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate, nodeBufferPool } from "@chronik/wal/internal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 import { type HeldPort, type HeldPorts, holdPort } from "../adapters/held-port.ts";
+import { NetworkThreads } from "../adapters/network/network-threads.ts";
 import { immediately, oneAtATime } from "../adapters/threads/job-gate.ts";
-import { readingThread } from "../adapters/threads/reading-thread.ts";
-import { recordsThreads } from "../adapters/threads/records-threads.ts";
-import { compactionThread, recompressionThread } from "../adapters/threads/threads.ts";
+import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
 import type { HttpServer } from "../admin/http-server.ts";
 import type { NodeConfig } from "../config/node-config.ts";
 import type { DataDir } from "../data-dir/data-dir.ts";
@@ -31,7 +31,7 @@ import { withInheritedAcls } from "./inherited-acls.ts";
 import { type Machine, realMachine } from "./machine.ts";
 import { placeOf } from "./node-place.ts";
 import { Observers } from "./observers.ts";
-import { type OpenFiles, shareOpenFiles } from "./open-files.ts";
+import { networkThreadsWithin, type OpenFiles, shareOpenFiles } from "./open-files.ts";
 import { RAFT_LISTENER, startPeerNetwork } from "./peer-network.ts";
 import type { NodePorts } from "./ready-message.ts";
 import { shutDown, shutdownMsMaxOf } from "./shutdown.ts";
@@ -73,14 +73,17 @@ export interface Opened {
   readonly config: NodeConfig;
   /** The port of the Raft listener. */
   readonly raftPort: HeldPort;
+  /** The event loop's pool. */
+  readonly buffers: Buffers;
+  readonly networkThreads: NetworkThreads;
 }
 
 /**
  * Builds the parts of a node and connects them. `startup.ts` decides the order.
  *
- * The parts have two lifetimes. {@link open} starts those that last as long as the node: the data directory, the ports
- * and the admin listener. {@link createBroker} starts those that are recreated if the node must rejoin under a new
- * directory id: the broker, the peer network and the threads.
+ * The parts have two lifetimes. {@link open} starts those that last as long as the node: the data directory, the ports,
+ * the admin listener and the network threads. {@link createBroker} starts those that are recreated if the node must rejoin under a new
+ * directory id: the broker, the peer network and the other threads.
  */
 export class Assembly {
   readonly logger: Logger;
@@ -211,16 +214,30 @@ export class Assembly {
     const accept: BrokerNode["accept"] = (connection) => this.#broker!.accept(connection);
     const connectionRate = (address: string) => this.#broker?.connectionRate(address);
     const limits = { openMax: this.files.connections, connectionRate };
-    const listeners = await ClientListeners.plan({ config, logger, accept, ...limits, firstPort: heldPorts?.client });
+    const buffers = nodeBufferPool({ freeBytesMax: config.memory.freeBufferBytes });
+    const threads = this.#startNetworkThreads(config, buffers);
+    const firstPort = heldPorts?.client;
+    const listeners = await ClientListeners.plan({ config, logger, accept, threads, ...limits, firstPort });
     this.#running.defer(() => listeners.close());
     this.#listeners = listeners;
     this.#registry = await this.#planRegistry(listeners, directory);
-    return { directory, listeners, config, raftPort };
+    return { directory, listeners, config, raftPort, buffers, networkThreads: threads };
+  }
+
+  #startNetworkThreads({ memory, broker, networkThreads }: NodeConfig, buffers: Buffers): NetworkThreads {
+    const { logger, isEmbedded } = this.#options;
+    // A test would wait for the threads to start, and rarely sends enough to gain from them.
+    const wanted = isEmbedded && networkThreads.isDefault ? 0 : networkThreads.count;
+    const threadsMax = Math.min(wanted, networkThreadsWithin(this.files));
+    const limits = { freeBufferBytes: memory.freeBufferBytes, reservedBytesMax: broker.queuedRequestBytesMax! };
+    const threads = new NetworkThreads({ threadsMax, limits, buffers, logger });
+    this.#running.defer(() => threads.close());
+    return threads;
   }
 
   /** Creates the broker with its threads and its peer network. None of them does any work yet. */
   async createBroker(
-    { directory, config, listeners, raftPort: { port: raftPort } }: Opened,
+    { directory, config, listeners, raftPort: { port: raftPort }, buffers, networkThreads }: Opened,
     onForgotten: (error: ForgottenError) => void,
   ): Promise<{ broker: BrokerNode; network: TcpPeerNetwork }> {
     const { logger, createBroker = (init) => new BrokerNode(init), onFatal } = this.#options;
@@ -231,14 +248,11 @@ export class Assembly {
     const membership = this.#membership;
     const close = (part: { close(): void | Promise<void> }) => part.close();
     const { backup, memory } = config;
-    const buffers = nodeBufferPool({ freeBytesMax: memory.freeBufferBytes });
     const closing = new AbortController();
     const gate = memory.hasSerialBatchJobs ? oneAtATime(closing.signal) : immediately;
     const threads = {
-      recordsReader: membership.adopt(recordsThreads({ logger, buffers, memory, gate }), close),
-      ...(memory.hasReadingThread && {
-        verifyingReader: membership.adopt(readingThread({ logger }), close),
-      }),
+      recordsReader: membership.adopt(recordsThreads({ logger, gate }, memory.decompressedBytesMax), close),
+      ...(networkThreads.isEnabled && { verifyingReader: networkThreads }),
       recompressor: membership.adopt(recompressionThread({ logger, gate }), close),
       compactionThread: membership.adopt(compactionThread({ logger, gate }), close),
     };

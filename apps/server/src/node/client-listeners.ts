@@ -5,6 +5,7 @@ import { dynamicListenerSettings, type ListenerGuard, openListenerGuard } from "
 import { nodeTimers } from "@chronik/wal/node";
 import { ConnectionLimiter } from "../adapters/connection-limiter.ts";
 import { type HeldPort, holdPort } from "../adapters/held-port.ts";
+import type { NetworkThreads } from "../adapters/network/network-threads.ts";
 import { TcpClientListener } from "../adapters/tcp-client-listener.ts";
 import type { AddressPurpose } from "../adapters/tcp-servers.ts";
 import { UnauthenticatedConnections } from "../adapters/unauthenticated-connections.ts";
@@ -15,6 +16,8 @@ export interface ClientListenersOptions {
   readonly config: NodeConfig;
   readonly logger: Logger;
   readonly accept: (connection: ClientConnection) => ClientSession;
+  /** Default: the event loop serves all connections. */
+  readonly threads?: NetworkThreads;
   /** Maximum number of open client sockets, including those that wait for a slot. */
   readonly openMax: number;
   /** Returns the connection rate quota of an address, per second. Default: unlimited. */
@@ -37,14 +40,16 @@ export class ClientListeners {
   readonly settings: ReturnType<typeof dynamicListenerSettings>;
   /** The TLS and SASL state of each listener. */
   readonly guards: readonly ListenerGuard[];
+  readonly #threads: NetworkThreads | undefined;
   readonly #held: readonly HeldPort[];
   readonly #listeners: readonly TcpClientListener[];
 
   private constructor(options: ClientListenersOptions, held: readonly HeldPort[], guards: readonly ListenerGuard[]) {
-    const { config, logger, accept } = options;
+    const { config, logger, accept, threads } = options;
     const limits = { ...connectionLimiters(options), idleMsMax: config.connectionIdleMsMax };
     const named = config.clientListeners.map((listener, at) => ({ ...listener, port: held[at]!.port }));
     this.#held = held;
+    this.#threads = threads;
     this.guards = guards;
     this.settings = dynamicListenerSettings(guards, logger);
     this.ports = new Map(named.map(({ name, port }) => [name, port]));
@@ -54,8 +59,9 @@ export class ClientListeners {
     this.#listeners = named.map(({ name, bind, port, secondPort }, at) => {
       const { tls, sasl } = guards[at]!;
       const served = { name, bind: { host: bind.host, port }, secondPort, handshakes: tls?.handshakes, sasl, accept };
+      tls?.follow((rules) => threads?.useRules(name, rules));
       const { hasSmallReads } = config.memory;
-      return new TcpClientListener({ ...served, hasSmallReads, clock: nodeClock, logger, ...limits });
+      return new TcpClientListener({ ...served, threads, hasSmallReads, clock: nodeClock, logger, ...limits });
     });
   }
 
@@ -89,6 +95,7 @@ export class ClientListeners {
 
   /** Starts accepting connections on all listeners. */
   async listen(): Promise<void> {
+    await this.#threads?.started();
     for (const [at, listener] of this.#listeners.entries()) {
       await this.#held[at]!.release();
       await listener.listen();

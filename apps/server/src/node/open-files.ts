@@ -10,6 +10,7 @@ const OWN_SHARE = 0.45;
  * connections fit, the longer a probe survives a flood from its own address.
  */
 const ADMIN_CONNECTIONS_EXTRA = 960;
+const LIMIT_PER_NETWORK_THREAD = 256;
 const HIGH_LIMIT = 16_384;
 const PARTITION_FILES_MAX = 10_000;
 const PARTITION_FILES_MIN = 8;
@@ -39,6 +40,11 @@ export function shareOpenFiles(limit: number | null, connectionsMax: number, has
   const wanted = Math.max(PARTITION_FILES_MIN, Math.floor(rest * PARTITION_SHARE), rest - connectionsMax);
   const partitionFiles = Math.min(PARTITION_FILES_MAX, wanted);
   return { limit, partitionFiles, connections: Math.max(1, rest - partitionFiles), adminConnections };
+}
+
+/** Returns how many network threads fit into the reserve. Each has about five descriptors of its own. */
+export function networkThreadsWithin({ limit }: OpenFiles): number {
+  return Math.floor((limit ?? Number.POSITIVE_INFINITY) / LIMIT_PER_NETWORK_THREAD);
 }
 
 /** The node's demand for descriptors. */

@@ -36,7 +36,7 @@ export class EventLoop {
         help: "Event loop delay, sampled 20 times per second after the first scrape",
         samples: () => this.#delays.samples({}),
       },
-      // Kafka has separate request handler and network threads. Here one thread does both.
+      // Both report the event loop, which limits a node before its network threads do.
       ...["server_kafkarequesthandlerpool_requesthandler", "network_socketserver_networkprocessor"].map((threads) =>
         gauge(
           `kafka_${threads}avgidle_percent`,

@@ -146,7 +146,8 @@ function prefetchOwner(bucket: Bucket): BufferOwner {
       return held.at(-1)!;
     },
     borrow: () => false,
-    // The backup's prefetches do not use the reading thread, so no buffer is transferred.
+    holdsAlone: () => false,
+    // The backup's prefetches do not use the network threads, so no buffer is transferred.
     adopt() {},
     release() {
       for (const bytes of held.splice(0)) bucket.release(bytes);

@@ -18,13 +18,12 @@ type Kept<Name extends string> = Record<Name, ConfigDefinition<number, string | 
 
 /** Kafka node configurations that tune a mechanism that Chronik either lacks or manages automatically. */
 export const KEPT_NODE_CONFIGS = {
-  ...ints("Chronik runs on one event loop and has no such threads.", {
+  ...ints("Chronik has no such threads.", {
     "background.threads": [10, 1],
     "group.coordinator.background.threads": [2, 1],
     "group.coordinator.threads": [4, 1],
     "log.cleaner.threads": [1, 0],
     "num.io.threads": [8, 1],
-    "num.network.threads": [3, 1],
     "num.recovery.threads.per.data.dir": [2, 1],
     "num.replica.alter.log.dirs.threads": [null],
   }),

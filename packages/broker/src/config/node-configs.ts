@@ -370,6 +370,14 @@ const NODE = {
         "Set to -1 to keep idle connections open.",
     }),
   ),
+  "num.network.threads": intConfig({
+    default: 3,
+    min: 0,
+    doc:
+      "The maximum number of threads that serve client connections. With 0, the event loop serves them. If it is not " +
+      "set, a node has one per core, up to 8, and none on a single core or in `startNode()`. Whatever the " +
+      "setting, a node has at most one per 240 MiB of memory, and none below 512 MiB.",
+  }),
   "queued.max.request.bytes": longConfig({
     default: -1,
     min: -1,

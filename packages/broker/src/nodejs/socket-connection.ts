@@ -18,14 +18,12 @@ export interface SocketConnectionOptions {
   readonly listener: string;
   readonly logger: Logger;
   /** Logs the connections that the broker closes. */
-  readonly closures: LimitedLog;
+  readonly closures: Pick<LimitedLog, "warn">;
 }
 
 export interface AttachOptions {
   /** The start of the first idle period. */
   readonly nowMs: number;
-  /** Called once, after the session's `closed`. */
-  readonly onClosed?: () => void;
   /** Reads the socket, if possible into the session's buffer. Default: `data` events, each with a new buffer. */
   readonly receive?: (
     socket: Socket,
@@ -49,7 +47,7 @@ export class SocketConnection implements ClientConnection {
   /** Bytes are counted on the TCP socket, so that data buffered in the TLS layer does not count as sent. */
   readonly #wire: Socket;
   readonly #logger: Logger;
-  readonly #closures: LimitedLog;
+  readonly #closures: Pick<LimitedLog, "warn">;
   readonly #onAuthenticated: (() => void) | undefined;
   #closing = false;
   #isPaused = false;
@@ -65,7 +63,7 @@ export class SocketConnection implements ClientConnection {
     this.#socket = socket;
     this.#wire = wire;
     this.listener = listener;
-    this.clientHost = `/${(wire.remoteAddress ?? "unknown").replace(/^::ffff:/, "")}`;
+    this.clientHost = clientHostOf(wire);
     this.#logger = logger;
     this.#closures = closures;
     this.#onAuthenticated = options.onAuthenticated;
@@ -73,7 +71,7 @@ export class SocketConnection implements ClientConnection {
 
   /** Starts delivering events to the session. */
   attach(session: ClientSession, options: AttachOptions): void {
-    const { nowMs, onClosed, receive = (socket, { data }) => socket.on("data", data) } = options;
+    const { nowMs, receive = (socket, { data }) => socket.on("data", data) } = options;
     this.#lastMovedMs = nowMs;
     const socket = this.#socket;
     const deliver = (action: () => void) => this.#contained(() => this.#closing || this.#isReadingStopped || action());
@@ -88,7 +86,6 @@ export class SocketConnection implements ClientConnection {
     socket.once("close", () => {
       this.#contained(() => session.closed());
       this.#closing = true;
-      onClosed?.();
     });
     socket.resume();
   }
@@ -198,6 +195,11 @@ export class SocketConnection implements ClientConnection {
       this.destroy();
     }
   }
+}
+
+/** Returns `ClientConnection.clientHost` for a socket. */
+export function clientHostOf({ remoteAddress = "unknown" }: Socket): string {
+  return `/${remoteAddress.replace(/^::ffff:/, "")}`;
 }
 
 /**

@@ -16,6 +16,7 @@ export { saslHandshakeHandler } from "./handlers/sasl-handshake.ts";
 export { QuotaKeeper } from "./quotas/quota-keeper.ts";
 export { WindowedRate } from "./quotas/windowed-rate.ts";
 export { authenticationServices } from "./session/authentication-services.ts";
+export { SCHEDULING_HEADERS } from "./session/batch-summaries.ts";
 export { checkConnection } from "./session/check-connection.ts";
 export { Session } from "./session/session.ts";
 export { SessionMemory } from "./session/session-memory.ts";

@@ -2,7 +2,14 @@ import { runs } from "@chronik/testkit/test-size";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { BATCH_HEADER_BYTES, readBatchHeader } from "./batch-header.ts";
-import { checkBatchRecords, checkRecords, type RecordRules, RecordsCheck } from "./check-records.ts";
+import {
+  checkBatchRecords,
+  checkRecords,
+  type RecordRules,
+  RecordsCheck,
+  reportFromSummary,
+  summarizeBatchRecords,
+} from "./check-records.ts";
 import { encodeBatch, type RecordInput } from "./encode-batch.ts";
 import { type DecodedRecord, decodeRecords } from "./record.ts";
 
@@ -183,4 +190,27 @@ describe("checkBatchRecords", () => {
     expect(frame(0x40)).toMatchObject({ kind: "broken", message: expect.stringContaining("depend on each other") });
     expect(JSON.stringify(frame(0x60))).not.toContain("depend");
   });
+});
+
+it("a summary proves exactly the reports that a full check gives for valid records", () => {
+  const limit = fc.integer({ min: 0, max: 20_000 });
+  const anyRules = fc.record({
+    timestampMin: fc.oneof(fc.constant(-Infinity), limit),
+    timestampMax: fc.oneof(fc.constant(Infinity), limit),
+    keysNeeded: fc.boolean(),
+  });
+  const decompression = { with: { decompress: () => new Uint8Array() }, bytesMax: 0 };
+  fc.assert(
+    fc.property(fc.array(record, { minLength: 1, maxLength: 4 }), anyRules, (records, rules) => {
+      const batch = encodeBatch({ records });
+      const read = readBatchHeader(batch);
+      if (!read.ok) throw new Error(read.problem);
+      const summary = summarizeBatchRecords(batch, read.header, [], decompression)!;
+      const full = check(batch, rules);
+      // A record without a timestamp passes the full check, but lies outside the range.
+      const isProven = full.ok && summary.minTimestamp >= rules.timestampMin;
+      expect(reportFromSummary(summary, rules)).toEqual(isProven ? full : null);
+      expect(reportFromSummary(summary, { ...rules, schemaIds: { key: true, value: true } as never })).toBeNull();
+    }),
+  );
 });

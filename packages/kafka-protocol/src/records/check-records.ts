@@ -69,9 +69,55 @@ export function checkBatchRecords(
   rules: RecordRules,
   decompression: RecordsDecompression,
 ): RecordsReport {
+  return checkDecompressed(batch, header, decompression, (payload) => checkRecords(payload, header, rules));
+}
+
+/** What decides whether well-formed records satisfy a topic's rules. It is plain data. */
+export interface RecordsSummary {
+  /** The range of the records' timestamps. A record without a timestamp counts as −1. */
+  readonly minTimestamp: number;
+  readonly maxTimestamp: number;
+  readonly hasAllKeys: boolean;
+}
+
+/**
+ * Validates the records of one complete batch before the rules of its topic are known. Returns null if they are
+ * malformed, exceed the size limit, or have one of these headers. Never throws.
+ */
+export function summarizeBatchRecords(
+  batch: Uint8Array,
+  header: BatchHeader,
+  headerNames: readonly string[],
+  decompression: RecordsDecompression,
+): RecordsSummary | null {
+  const rejectedHeaders = { names: headerNames, advice: "" };
+  const rules = { timestampMin: -Infinity, timestampMax: Infinity, keysNeeded: false, rejectedHeaders };
+  const progress = noProgress();
+  const check = (payload: Uint8Array) => checkFrom(payload, header, rules, progress, Infinity)!;
+  const report = checkDecompressed(batch, header, decompression, check);
+  const { minTimestamp, hasAllKeys } = progress;
+  return report.ok ? { minTimestamp, maxTimestamp: report.maxTimestamp, hasAllKeys } : null;
+}
+
+/**
+ * Returns the report that {@link checkBatchRecords} would give, if the summary proves that the records are valid.
+ * Otherwise returns null. The summary must have been made with all header names that the rules reject.
+ */
+export function reportFromSummary(summary: RecordsSummary, rules: RecordRules): RecordsReport | null {
+  const { minTimestamp, maxTimestamp, hasAllKeys } = summary;
+  if (rules.schemaIds !== undefined || (rules.keysNeeded && !hasAllKeys)) return null;
+  return minTimestamp >= rules.timestampMin && maxTimestamp <= rules.timestampMax ? { ok: true, maxTimestamp } : null;
+}
+
+function checkDecompressed(
+  batch: Uint8Array,
+  header: BatchHeader,
+  decompression: RecordsDecompression,
+  check: (payload: Uint8Array) => RecordsReport,
+): RecordsReport {
   const payload = batch.subarray(BATCH_HEADER_BYTES, header.sizeBytes);
   const codec = batchCompression(header.attributes);
-  if (codec === "none") return checkRecords(payload, header, rules);
+  if (codec === "none") return check(payload);
   if (codec === "lz4" && (payload[LZ4_FLAGS_AT]! & LZ4_INDEPENDENT_BLOCKS) === 0) {
     return broken(-1, "the blocks of the LZ4 frame depend on each other, which Java clients cannot read");
   }
@@ -79,7 +125,7 @@ export function checkBatchRecords(
     // A report holds only numbers and strings, so it outlives the decompressed bytes.
     const compression = preferTransient(decompression.with);
     const decompressedBytesMax = decompression.bytesMax;
-    return checkRecords(decompressPayload(header, payload, { compression, decompressedBytesMax }), header, rules);
+    return check(decompressPayload(header, payload, { compression, decompressedBytesMax }));
   } catch (error) {
     const { message, cause } = error as Error;
     if (cause instanceof RangeError) {
@@ -113,14 +159,7 @@ export class RecordsCheck {
   readonly #payload: Uint8Array;
   readonly #header: Pick<BatchHeader, "recordsCount" | "baseTimestamp">;
   readonly #rules: RecordRules;
-  readonly #progress: Progress = {
-    index: 0,
-    at: 0,
-    maxTimestamp: NO_TIMESTAMP,
-    faults: null,
-    faultCount: 0,
-    ids: null,
-  };
+  readonly #progress = noProgress();
 
   /** @param batch Bytes that start with an uncompressed batch. */
   constructor(batch: Uint8Array, header: BatchHeader, rules: RecordRules) {
@@ -139,10 +178,17 @@ export class RecordsCheck {
 interface Progress {
   index: number;
   at: number;
+  minTimestamp: number;
   maxTimestamp: number;
+  hasAllKeys: boolean;
   faults: RecordFault[] | null;
   faultCount: number;
   ids: SchemaIdCollector | null;
+}
+
+function noProgress(): Progress {
+  const findings = { minTimestamp: Infinity, maxTimestamp: NO_TIMESTAMP, hasAllKeys: true };
+  return { index: 0, at: 0, faults: null, faultCount: 0, ids: null, ...findings };
 }
 
 /**
@@ -159,14 +205,16 @@ function checkFrom(
 ): RecordsReport | null {
   const { recordsCount, baseTimestamp } = header;
   const { timestampMin, timestampMax, keysNeeded } = rules;
+  let minTimestamp = Infinity;
   let maxTimestamp = NO_TIMESTAMP;
+  let hasAllKeys = true;
   let faults: RecordFault[] | null = null;
   let faultCount = 0;
   let at = 0;
   let index = 0;
   let end = recordsCount;
   if (progress !== null) {
-    ({ index, at, maxTimestamp, faults, faultCount } = progress);
+    ({ index, at, minTimestamp, maxTimestamp, hasAllKeys, faults, faultCount } = progress);
     end = Math.min(recordsCount, index + count);
   }
   const ids = rules.schemaIds === undefined ? null : (progress?.ids ?? new SchemaIdCollector(payload, rules.schemaIds));
@@ -225,7 +273,10 @@ function checkFrom(
       at = next;
       timestamp = baseTimestamp + read.timestampDelta;
       hasKey = read.hasKey;
-      if (progress !== null) end = Math.max(index + 1, end - read.headerCount);
+      if (progress !== null) {
+        count -= read.headerCount;
+        end = Math.min(end, Math.max(index + 1, progress.index + count));
+      }
       const message = ids === null ? null : ids.add(start, index);
       if (message !== null) {
         faults ??= [];
@@ -238,7 +289,9 @@ function checkFrom(
         continue;
       }
     }
+    if (timestamp < minTimestamp) minTimestamp = timestamp;
     if (timestamp > maxTimestamp) maxTimestamp = timestamp;
+    if (!hasKey) hasAllKeys = false;
     if (timestamp <= timestampMax && timestamp >= timestampMin && (hasKey || !keysNeeded)) continue;
     const isKeyMissing = keysNeeded && !hasKey;
     if (timestamp === NO_TIMESTAMP && !isKeyMissing) continue;
@@ -246,9 +299,9 @@ function checkFrom(
     if (faultCount++ < FAULTS_MAX)
       faults.push(isKeyMissing ? keyFault(index) : timestampFault(index, timestamp, rules));
   }
-  if (progress !== null && index < recordsCount) {
-    Object.assign(progress, { index, at, maxTimestamp, faults, faultCount, ids });
-    return null;
+  if (progress !== null) {
+    Object.assign(progress, { index, at, minTimestamp, maxTimestamp, hasAllKeys, faults, faultCount, ids });
+    if (index < recordsCount) return null;
   }
   if (at !== payload.length) return broken(-1, "unexpected bytes after the last record");
   if (faults !== null) return { ok: false, kind: "faults", faults, count: faultCount };

@@ -1,4 +1,4 @@
-import type { X509Certificate } from "node:crypto";
+import { randomBytes, type X509Certificate } from "node:crypto";
 import { stat } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
@@ -7,6 +7,7 @@ import type { KeyStore, StoreSettings, StoreTools } from "@chronik/credentials";
 import { expiryWarning, invalidSetting, readTlsOptions, replacementProblem } from "@chronik/credentials";
 import type { ListenerSecurity } from "../listener-security.ts";
 import { ClientHandshakes, type HandshakeRules } from "./client-handshakes.ts";
+import { type PortableRules, parseRules } from "./portable-rules.ts";
 import { parsePrincipalRules } from "./principal-rules.ts";
 
 export interface ListenerTlsOptions {
@@ -25,8 +26,11 @@ const POLL_INTERVAL_MS = 10_000;
 /** Interval between warnings about a certificate that expires soon. */
 const EXPIRY_INTERVAL_MS = 86_400_000;
 
+const TICKET_KEYS_BYTES = 48;
+
 interface Loaded {
   readonly rules: HandshakeRules;
+  readonly portableRules: PortableRules;
   readonly keyStore: KeyStore;
   /** The version of each file from just before it was read. */
   readonly versions: ReadonlyMap<string, string>;
@@ -41,6 +45,7 @@ export class ListenerTls {
   readonly #options: ListenerTlsOptions;
   readonly #pollTimer: NodeJS.Timeout;
   readonly #expiryTimer: NodeJS.Timeout;
+  readonly #followers: ((rules: PortableRules) => void)[] = [];
   #settings: StoreSettings;
   #loaded: Loaded;
   #isPolling = false;
@@ -74,6 +79,12 @@ export class ListenerTls {
   /** The rules currently in effect. */
   get rules(): HandshakeRules {
     return this.#loaded.rules;
+  }
+
+  /** Calls back with the rules in effect: now, and whenever they change. For handshakes on other threads. */
+  follow(follower: (rules: PortableRules) => void): void {
+    this.#followers.push(follower);
+    follower(this.#loaded.portableRules);
   }
 
   /** The certificate that the listener currently presents. */
@@ -168,6 +179,7 @@ export class ListenerTls {
 
   #use(loaded: Loaded, settings: StoreSettings): void {
     this.handshakes.change(loaded.rules);
+    for (const follower of this.#followers) follower(loaded.portableRules);
     this.#loaded = loaded;
     this.#settings = settings;
   }
@@ -209,10 +221,16 @@ async function load(options: ListenerTlsOptions, settings: StoreSettings): Promi
         "accepted: set it to the CA that signs the certificates of this listener's clients",
     );
   }
-  const principalRules = parsePrincipalRules(settings.get("ssl.principal.mapping.rules") || "DEFAULT");
-  // On SASL listeners, the principal comes from SASL.
-  const rules = { context, clientAuth, principalRules: security.protocol === "SSL" ? principalRules : null };
-  return { rules, keyStore, versions };
+  const mapping = settings.get("ssl.principal.mapping.rules") || "DEFAULT";
+  // On SASL listeners, the principal comes from SASL. Invalid rules are reported nevertheless.
+  parsePrincipalRules(mapping);
+  const portableRules = {
+    // With the same keys, a session that began on one thread can be resumed on another.
+    context: { ...context, ticketKeys: randomBytes(TICKET_KEYS_BYTES) },
+    clientAuth,
+    mapping: security.protocol === "SSL" ? mapping : null,
+  };
+  return { rules: parseRules({ ...portableRules, context }), portableRules, keyStore, versions };
 }
 
 /** Returns a version for each file that changes when the file is replaced or overwritten. */

@@ -24,9 +24,11 @@ export interface RecordsJob {
   readonly batch: Uint8Array;
   readonly header: BatchHeader;
   readonly rules: RecordRules;
+  /** The limit on the decompressed size. */
+  readonly bytesMax: number;
 }
 
-export function checkRecords({ batch, header, rules }: RecordsJob, bytesMax: number): RecordsReport {
+export function checkRecords({ batch, header, rules, bytesMax }: RecordsJob): RecordsReport {
   return checkBatchRecords(batch, header, rules, { with: nodeDecompression, bytesMax });
 }
 

@@ -3,9 +3,8 @@ import { gzipSync } from "node:zlib";
 import type { RecordsReader } from "@chronik/broker";
 import { nodeDecompression } from "@chronik/common/compression";
 import { encodeBatch, type RecordRules, type RecordsReport, readBatchHeader } from "@chronik/kafka-protocol";
-import { BufferPool } from "@chronik/wal/internal";
 import { afterEach, describe, expect, it } from "vitest";
-import { recordsThreads } from "./records-threads.ts";
+import { recordsThreads } from "./threads.ts";
 
 const ANY: RecordRules = { timestampMin: -Infinity, timestampMax: Infinity, keysNeeded: false };
 const threads: Worker[] = [];
@@ -37,10 +36,10 @@ function read(reader: RecordsReader, timestamp: number, break_ = false, valueByt
   return new Promise((done) => reader.read(request.subarray(10, 10 + batch.length), header.header, ANY, done));
 }
 
-const memory = { decompressionThreadsMax: 16, decompressedBytesMax: 21_000_000 };
+const BYTES_MAX = 21_000_000;
 
 describe("recordsThreads", () => {
-  it("reads the batches of one turn in one message to a thread", async () => {
+  it("validates batches on a thread, and huge ones on another", async () => {
     const start = () => {
       // Run the worker from source, without a build.
       const load = `import(${JSON.stringify(new URL("./records-worker.ts", import.meta.url).href)})`;
@@ -48,20 +47,17 @@ describe("recordsThreads", () => {
       threads.push(thread);
       return thread;
     };
-    const buffers = new BufferPool({ bytesMin: 1 });
-    const reader = recordsThreads({ logger, start, buffers, memory });
+    const reader = recordsThreads({ logger, start }, BYTES_MAX);
     const reports = await Promise.all([read(reader, 1), read(reader, 2), read(reader, 3, true)]);
     expect(reports).toMatchObject([{ ok: true, maxTimestamp: 1 }, { ok: true, maxTimestamp: 2 }, { kind: "broken" }]);
-    // The three batches shared one message, whose buffer has returned.
     expect(threads).toHaveLength(1);
-    expect(buffers.freeBytes).toBeGreaterThan(0);
     // A huge batch moves to a thread of its own, so the one behind it does not wait.
     const order: number[] = [];
     const reads = [read(reader, 4, false, 20_000_000), read(reader, 5)];
     for (const each of reads) void each.then((report) => order.push(report.ok ? report.maxTimestamp : -1));
     await Promise.all(reads);
     expect([order, threads.length]).toEqual([[5, 4], 2]);
-    expect(await read(reader, 6, false, memory.decompressedBytesMax)).toMatchObject({ kind: "tooLarge" });
+    expect(await read(reader, 6, false, BYTES_MAX)).toMatchObject({ kind: "tooLarge" });
     expect(warnings).toEqual([]);
   }, 30_000);
 
@@ -71,7 +67,7 @@ describe("recordsThreads", () => {
       threads.push(thread);
       return thread;
     };
-    const reader = recordsThreads({ logger, start, buffers: new BufferPool({ bytesMin: 1 }), memory });
+    const reader = recordsThreads({ logger, start }, BYTES_MAX);
     expect(await Promise.all([read(reader, 1), read(reader, 2)])).toMatchObject([{ ok: true }, { ok: true }]);
     expect(await read(reader, 3)).toEqual({ ok: true, maxTimestamp: 3 });
     expect(warnings.length).toBeGreaterThan(0);

@@ -1,9 +1,17 @@
-/** The broker's ports that move recompression and compaction off the event loop. */
+/** The broker's ports that move large validations, recompression and compaction off the event loop. */
 import { Worker } from "node:worker_threads";
-import type { BatchJob, BatchJobResult, BatchJobRunner, BatchRecompressor, Logger } from "@chronik/broker";
+import type {
+  BatchJob,
+  BatchJobResult,
+  BatchJobRunner,
+  BatchRecompressor,
+  Logger,
+  RecordsReader,
+} from "@chronik/broker";
 import { WorkerPool, withCopiedBatch } from "@chronik/common";
+import type { RecordsReport } from "@chronik/kafka-protocol";
 import { immediately, type JobGate } from "./job-gate.ts";
-import { type RecompressionJob, recompress } from "./jobs.ts";
+import { checkRecords, type RecompressionJob, type RecordsJob, recompress } from "./jobs.ts";
 
 export interface ThreadsOptions {
   readonly logger: Logger;
@@ -14,6 +22,49 @@ export interface ThreadsOptions {
 }
 
 export type Closable<Port> = Port & { close(): Promise<void> };
+
+/** Four times what clients put into a batch by default. A larger batch can take a second, and must not delay these. */
+const ORDINARY_RECORDS_BYTES_MAX = 4_000_000;
+/** Keeps the thread busy while the event loop is, and bounds the copies of the batches. */
+const ORDINARY_JOBS_MAX = 8;
+const IDLE_MS_MAX = 30_000;
+
+/**
+ * Validates the compressed batches that neither a network thread nor the event loop has. Those that prove to be huge
+ * are validated again on a thread of their own. Falls back to the event loop if a thread fails.
+ */
+export function recordsThreads(
+  { logger, start, gate = immediately }: ThreadsOptions,
+  decompressedBytesMax: number,
+): Closable<RecordsReader> {
+  const pool = (jobsPerThreadMax: number) =>
+    new WorkerPool<RecordsJob, RecordsReport>({
+      start: start ?? (() => new Worker(new URL("./records-worker.js", import.meta.url))),
+      threadsMax: 1,
+      jobsPerThreadMax,
+      idleMsMax: IDLE_MS_MAX,
+      replacesFailed: false,
+      encode: withCopiedBatch,
+      onError: ({ message: error }) => {
+        logger.warn("a decompression thread failed; the main thread validates batches instead", { error });
+      },
+      fallback: (job, done) => done(checkRecords(job)),
+    });
+  const ordinary = pool(ORDINARY_JOBS_MAX);
+  const huge = pool(1);
+  return {
+    read(batch, header, rules, done) {
+      const job = { batch, header, rules, bytesMax: ORDINARY_RECORDS_BYTES_MAX };
+      ordinary.run(job, (report) => {
+        if (report.ok || report.kind !== "tooLarge") done(report);
+        else gate((finish) => huge.run({ ...job, bytesMax: decompressedBytesMax }, finish), done);
+      });
+    },
+    async close() {
+      await Promise.all([ordinary.close(), huge.close()]);
+    },
+  };
+}
 
 /** Recompresses batches in arrival order. Falls back to the event loop if the thread fails. */
 export function recompressionThread({

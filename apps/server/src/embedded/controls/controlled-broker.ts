@@ -59,7 +59,21 @@ export class ControlledBroker extends BrokerNode {
 
   override accept(connection: ClientConnection): ClientSession {
     const session = super.accept(connection);
+    const framed = session.framed!;
     return {
+      framed: {
+        frameBytesMax: framed.frameBytesMax,
+        unauthenticatedBytesMax: framed.unauthenticatedBytesMax,
+        get freeBytes() {
+          return framed.freeBytes;
+        },
+        get hasQueued() {
+          return framed.hasQueued;
+        },
+        receive: (progress, frames) => this.#gate.pass(() => framed.receive(progress, frames)),
+        accepted: () => this.#gate.pass(() => framed.accepted()),
+        fail: (reason) => this.#gate.pass(() => framed.fail(reason)),
+      },
       data: (bytes) => this.#gate.pass(() => session.data(bytes)),
       drained: () => this.#gate.pass(() => session.drained()),
       closed: () => this.#gate.pass(() => session.closed()),

@@ -28,6 +28,11 @@ export class FetchMemory {
     return kept;
   }
 
+  /** Whether the buffer of these records may move to another thread, because nothing else uses it. */
+  mayTransfer(records: Uint8Array): boolean {
+    return this.#response.holdsAlone(records);
+  }
+
   /** Releases the records, once they have been written or dropped. */
   release(): void {
     this.#response.release();

@@ -180,7 +180,12 @@ export abstract class PendingFetch implements FetchResults {
       if (errorCode !== errorCodes.NONE) partition.traffic.fetchFailures++;
     }
     const { memory } = this;
-    if (memory !== undefined) context.afterResponse?.(() => memory.release());
+    if (memory !== undefined) {
+      context.afterResponse?.(
+        () => memory.release(),
+        (chunk) => memory.mayTransfer(chunk),
+      );
+    }
     // Otherwise a client could conclude from empty responses that compaction has removed the records.
     const throttleTimeMs = this.parts.some(({ awaitsTier }) => awaitsTier) && this.#recordsBytes() === 0 ? 1 : 0;
     const response = { throttleTimeMs, errorCode: errorCodes.NONE, sessionId, responses };

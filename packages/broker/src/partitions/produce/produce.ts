@@ -8,11 +8,17 @@ import {
   type ResponseInputOf,
   stampTimestamps,
 } from "@chronik/kafka-protocol";
-import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { TurnBudget } from "@chronik/wal/internal";
 import { awaitsReplicas, isCoordinatorTopic, LEVELS } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
-import { type ElementOf, type Handler, handler, type Mutable, type Respond } from "../../requests/index.ts";
+import {
+  type ElementOf,
+  type Handler,
+  handler,
+  type Mutable,
+  type Respond,
+  SCHEDULING_HEADERS,
+} from "../../requests/index.ts";
 import { LeaderHints } from "../leader-hint.ts";
 import { findLed, findTopic } from "../partition-lookup.ts";
 import type { AppendWait } from "../replica/append/append-waiters.ts";
@@ -52,10 +58,6 @@ const ZSTD_VERSION = 7;
 /** Bytes accepted per event loop turn across all requests. Validating and appending them takes about 5 ms. */
 const BYTES_PER_TURN = 4 * 1024 * 1024;
 
-/** The headers of a record that must not be delivered at once. */
-const SCHEDULING_HEADERS = (["delayMs", "deliverAt", "cron", "everyMs", "cancel"] as const).map(
-  (name) => SCHEDULE_HEADERS[name],
-);
 const NOT_A_SCHEDULE_TOPIC = {
   names: SCHEDULING_HEADERS,
   advice: "it is not a schedule topic; if it was meant to be one, delete it and create it with chronik.schedule.target",
@@ -193,7 +195,15 @@ class ProduceRequest {
     const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax } = this.#job.intake.limitsOf(partition);
     const { logAppendTime } = partition.config;
     const zstd = this.#job.context.apiVersion >= ZSTD_VERSION;
-    const framed = frameProducedBatch(write.records, { bytesMax, segmentBytesMax, zstd, logAppendTime, isIntact });
+    const summary = write.records === null ? undefined : this.#job.context.summaryOf?.(write.records);
+    const framed = frameProducedBatch(write.records, {
+      bytesMax,
+      segmentBytesMax,
+      zstd,
+      logAppendTime,
+      isIntact,
+      summary,
+    });
     if (framed.kind === "refused") return this.#reject(write, framed);
     write.header = framed.header;
     if (isForRegistry(this.#job.services, partition.topic)) this.#passToRegistry(write, framed);

@@ -31,6 +31,8 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
    * they stay charged until the client fetches again, for at most 10 s.
    */
   #unconfirmedBytes = 0;
+  /** The part of the unsent bytes that becomes unconfirmed when the socket drains. */
+  #grantedUnsentBytes = 0;
   #unconfirmedTimer: TimerHandle | null = null;
   #isCongested = false;
   /** Whether the current fetch was sent with no other request outstanding. */
@@ -134,11 +136,15 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
       SIMULATION: globalThis.chronikSometimes?.("a client reads responses too slowly");
       this.#isCongested = true;
       this.#unsentBytes += bytes;
-    } else if (this.#hasGrant) {
-      this.#unconfirmedBytes += bytes;
-      this.#unconfirmedTimer ??= pool.timers.set(STALLED_MS, () => this.#releaseUnconfirmed());
-    } else pool.release(bytes);
+      if (this.#hasGrant) this.#grantedUnsentBytes += bytes;
+    } else if (this.#hasGrant) this.#holdUnconfirmed(bytes);
+    else pool.release(bytes);
     this.#hasGrant = false;
+  }
+
+  #holdUnconfirmed(bytes: number): void {
+    this.#unconfirmedBytes += bytes;
+    this.#unconfirmedTimer ??= this.#options.pool.timers.set(STALLED_MS, () => this.#releaseUnconfirmed());
   }
 
   #releaseUnconfirmed(): void {
@@ -149,10 +155,14 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
     this.#unconfirmedBytes = 0;
   }
 
-  drained(): void {
+  /** @param wasTakenAtOnce See `FramedInput.accepted`. */
+  drained(wasTakenAtOnce = false): void {
+    const unconfirmedBytes = wasTakenAtOnce ? this.#grantedUnsentBytes : 0;
+    if (unconfirmedBytes > 0) this.#holdUnconfirmed(unconfirmedBytes);
     this.#isCongested = false;
-    this.#options.pool.release(this.#unsentBytes);
+    this.#options.pool.release(this.#unsentBytes - unconfirmedBytes);
     this.#unsentBytes = 0;
+    this.#grantedUnsentBytes = 0;
     if (this.#waiting.length > 0) this.#options.pool.wait(this);
   }
 

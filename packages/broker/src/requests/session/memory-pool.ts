@@ -78,6 +78,11 @@ abstract class MemoryPool<Member extends PoolMember> {
     return this.#used >= this.fullBytes;
   }
 
+  /** Bytes that may be acquired before any member has to wait. */
+  get freeBytes(): number {
+    return this.isUnderPressure ? 0 : this.fullBytes - this.#used;
+  }
+
   protected get isUnderPressure(): boolean {
     return this.isFull || this.waiting.size > 0;
   }

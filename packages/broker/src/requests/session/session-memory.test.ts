@@ -56,8 +56,17 @@ class Node {
     timers: this.turns,
   });
   mostUsedBytes = 0;
+  /** If set, collects the responses to Produce requests instead of sending them. */
+  heldResponses: (() => void)[] | null = null;
   #handlers = new Map<number, Handler>([
-    [produce.key, handler(produce, (_request, _context, respond) => respond({ responses: [] })) as unknown as Handler],
+    [
+      produce.key,
+      handler(produce, (_request, _context, respond) => {
+        const send = () => respond({ responses: [] });
+        if (this.heldResponses === null) send();
+        else this.heldResponses.push(send);
+      }) as unknown as Handler,
+    ],
     [
       fetch.key,
       handler(fetch, ({ maxBytes, maxWaitMs }, { responseMemory }, respond) => {
@@ -344,5 +353,32 @@ describe("unauthenticated connections", () => {
     client.session.drained();
     client.session.data(versions);
     expect(client.connection.closeReason).toBe("the client sent more than 32 requests without authenticating");
+  });
+});
+
+describe("abandoned requests", () => {
+  it("stay charged until their handler responds, so that retries have to wait", () => {
+    const node = new Node();
+    const held: (() => void)[] = [];
+    node.heldResponses = held;
+    for (let count = 0; count < 20; count++) {
+      const client = new Client(node, produceOf(300 * KB));
+      node.run([client], 200);
+      client.session.closed();
+    }
+    expect(held.length).toBeLessThanOrEqual(4);
+    expect(node.memory.requests.used).toBeGreaterThan(held.length * 300 * KB);
+    for (const send of held) send();
+    expect(node.memory.requests).toMatchObject({ used: 0, inFlightBytes: 0 });
+  });
+
+  it("leave no charge if they have a response or are malformed", () => {
+    const node = new Node();
+    const answered = new Client(node, produceOf(KB));
+    answered.send();
+    answered.session.closed();
+    const malformed = produceOf(KB).fill(0x7f, 20, 40);
+    node.run([new Client(node, malformed)], 100);
+    expect(node.memory.requests).toMatchObject({ used: 0, inFlightBytes: 0 });
   });
 });

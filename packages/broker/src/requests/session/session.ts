@@ -5,10 +5,11 @@ import {
   decodeRequestBody,
   fetch,
   ProtocolError,
+  produce,
   type RequestHeader,
   unsupportedApiVersions,
 } from "@chronik/kafka-protocol";
-import type { BufferOwner, Buffers, TimerHandle } from "@chronik/wal";
+import type { Buffers, TimerHandle } from "@chronik/wal";
 import { rethrowViolation } from "@chronik/wal/internal";
 import { checkBytes } from "../../checks.ts";
 import type { RequestMeter } from "../../metrics/index.ts";
@@ -17,7 +18,10 @@ import type {
   ClientConnection,
   ClientSession,
   ConnectionLifetime,
+  FramedInput,
   Logger,
+  ReceivedFrame,
+  ReceivedProgress,
   RequestContext,
   Timers,
 } from "../../ports.ts";
@@ -25,6 +29,7 @@ import type { Handler } from "../dispatch/handler.ts";
 import { ClientThrottle } from "../quotas/client-throttle.ts";
 import type { QuotaKeeper } from "../quotas/quota-keeper.ts";
 import { type AuthenticationServices, authenticatorFor, type SaslAuthenticator } from "./authentication.ts";
+import { summaryLookup } from "./batch-summaries.ts";
 import { ClientReader } from "./client-reader.ts";
 import { ELEMENT_LIMITS } from "./element-limits.ts";
 import { encodeBoundedResponse } from "./encode-response.ts";
@@ -71,12 +76,6 @@ export interface SessionOptions {
   readonly authentication?: AuthenticationServices;
 }
 
-/** A complete request that has not been dispatched yet. */
-interface WaitingFrame {
-  readonly frame: Uint8Array;
-  readonly owner: BufferOwner | null;
-}
-
 /** A request's position in the response order. */
 interface Slot {
   readonly requestBytes: number;
@@ -87,6 +86,9 @@ interface Slot {
   closeReason?: string | undefined;
   /** Called when the connection no longer references the chunks. */
   afterResponse?: () => void;
+  mayTransfer?: ((chunk: Uint8Array) => boolean) | undefined;
+  /** Whether a handler holds the request's records. It keeps them until it responds, even if the connection closes. */
+  holdsRecords?: boolean;
 }
 
 /**
@@ -98,6 +100,8 @@ interface Slot {
  *   request is dispatched and the socket is paused. Frames from the last read stay queued.
  * - Buffered bytes are charged to the shared memory pools. Under memory pressure, socket reads and large fetches wait
  *   for admission; everything else continues.
+ * - A Produce request stays charged until its handler responds, because a client that gives up and retries would
+ *   otherwise queue any number of them.
  * - Until the client has completed SASL authentication, it does not use those pools (see `UnauthenticatedMemory`).
  * - The worst effect of any input is that this connection is closed and the reason is logged.
  */
@@ -105,7 +109,8 @@ export class Session implements ClientSession {
   readonly #options: SessionOptions;
   readonly #frames: FrameReader;
   readonly #slots: Slot[] = [];
-  #waiting: WaitingFrame[] = [];
+  /** Complete requests that have not been dispatched yet. */
+  #waiting: ReceivedFrame[] = [];
   /** Number of those frames dispatched in the current pump. */
   #taken = 0;
   readonly #nodeMemory: SessionMemory;
@@ -120,6 +125,8 @@ export class Session implements ClientSession {
   /** Null if the connection does not use SASL. */
   readonly #authenticator: SaslAuthenticator | null;
   #receivedBytes = 0;
+  /** Bytes received of an incomplete request. */
+  #partialBytes = 0;
   /** Bytes charged to the request pool: in-flight, queued and partial requests. */
   #heldBytes = 0;
   #inFlightBytes = 0;
@@ -167,19 +174,47 @@ export class Session implements ClientSession {
     this.#consume(bytes, true);
   }
 
+  get framed(): FramedInput {
+    const session = this;
+    return {
+      frameBytesMax: this.#options.requestBytesMax,
+      unauthenticatedBytesMax: this.#authenticator?.requestBytesMax ?? Number.POSITIVE_INFINITY,
+      get freeBytes() {
+        return session.#nodeMemory.requests.freeBytes;
+      },
+      get hasQueued() {
+        return session.#waiting.length > 0;
+      },
+      receive: (progress, frames) => this.#accept(progress, frames),
+      accepted: () => {
+        this.#reader.drained(true);
+        this.#pump();
+      },
+      fail: (reason) => this.#close(reason),
+    };
+  }
+
   #consume(bytes: Uint8Array, isTransient: boolean): void {
     if (this.#closed) return;
-    const { requests } = this.#memory;
-    this.#receivedBytes += bytes.byteLength;
-    this.#heldBytes += bytes.byteLength;
-    requests.acquire(bytes.byteLength);
     if (this.#authenticator !== null) this.#frames.unauthenticatedBytesMax = this.#authenticator.requestBytesMax;
+    this.#frames.mayReserve = this.#memory.requests.mayReserve(this.#sender);
+    const frames: ReceivedFrame[] = [];
+    this.#guard(() => this.#frames.push(bytes, (frame, owner) => frames.push({ frame, owner }), isTransient));
+    this.#accept({ receivedBytes: bytes.byteLength, readCount: 1, partialBytes: this.#frames.bufferedBytes }, frames);
+  }
+
+  #accept({ receivedBytes, readCount, partialBytes }: ReceivedProgress, frames: readonly ReceivedFrame[]): void {
+    if (this.#closed) return;
+    const { requests } = this.#memory;
+    this.#receivedBytes += receivedBytes;
+    this.#partialBytes = partialBytes;
+    this.#heldBytes += receivedBytes;
+    requests.acquire(receivedBytes);
     const isIdle = this.#slots.length === 0 && this.#waiting.length === 0;
-    this.#frames.mayReserve = requests.mayReserve(this.#sender);
-    this.#guard(() => this.#frames.push(bytes, (frame, owner) => this.#waiting.push({ frame, owner }), isTransient));
-    if (!this.#closed) this.#setReserved(this.#frames.reservedBytes);
-    if (this.#unauthenticated !== null && !this.#closed) {
-      this.#nodeMemory.unauthenticated.charge(this.#unauthenticated, bytes.byteLength, this.#reservedBytes);
+    for (const frame of frames) this.#waiting.push(frame);
+    this.#setReserved(this.#frames.reservedBytes);
+    if (this.#unauthenticated !== null) {
+      this.#nodeMemory.unauthenticated.charge(this.#unauthenticated, receivedBytes, this.#reservedBytes, readCount);
     }
     if (isIdle && isFetch(this.#waiting[0])) this.#reader.onIdleFetch();
     if (!this.#closed) this.#awaitsMemory = requests.mustPause(this.#sender);
@@ -233,7 +268,7 @@ export class Session implements ClientSession {
     }
   }
 
-  #receive({ frame, owner }: WaitingFrame): void {
+  #receive({ frame, owner, summaries }: ReceivedFrame): void {
     if (this.#closed) return;
     if (this.#unauthenticated !== null && ++this.#unauthenticated.requestCount > UNAUTHENTICATED_REQUESTS_MAX) {
       throw new FrameError(`the client sent more than ${UNAUTHENTICATED_REQUESTS_MAX} requests without authenticating`);
@@ -249,12 +284,14 @@ export class Session implements ClientSession {
     let wokenMs: number | undefined;
     const context = this.#context(header);
     if (owner !== null) context.releaseRequest = () => owner.release();
+    if (summaries !== undefined) context.summaryOf = summaryLookup(frame, summaries);
     if (slot.isFetch) {
       context.woken = () => {
         wokenMs = requests?.nowMs();
       };
-      context.afterResponse = (callback) => {
+      context.afterResponse = (callback, mayTransfer) => {
         slot.afterResponse = callback;
+        slot.mayTransfer = mayTransfer;
       };
     }
     const usage = this.#throttle?.begin(handler.api, context, frame.byteLength) ?? null;
@@ -266,14 +303,24 @@ export class Session implements ClientSession {
     handler.handle(request, usage?.context ?? context, (response) => {
       if (hasResponded) throw new Error(`the ${handler.api.name} handler responded twice`);
       hasResponded = true;
+      if (!this.#closed) slot.holdsRecords = false;
       const denial = slot.isFetch ? (this.#authenticator?.whyFetchDenied() ?? null) : null;
       if (denial !== null) this.#revoke(denial);
-      if (this.#closed) return;
+      if (this.#closed) return this.#releaseAbandoned(slot);
       const finalResponse = usage === null ? response : usage.onResponse(response);
       this.#respond(slot, finalResponse === null ? [] : this.#encode(handler.api, header, finalResponse));
       if (!this.#closed) requests?.responded(handler.api, header.apiVersion, beganMs, finalResponse, wokenMs);
     });
+    slot.holdsRecords = header.apiKey === produce.key && !hasResponded && !this.#closed;
     usage?.handled();
+  }
+
+  /** Ends the charge that {@link #cleanUp} has left for a request. */
+  #releaseAbandoned({ holdsRecords, requestBytes }: Slot): void {
+    if (!holdsRecords) return;
+    const { requests } = this.#memory;
+    requests.inFlightBytes -= requestBytes;
+    requests.release(requestBytes);
   }
 
   #authenticate(authenticator: SaslAuthenticator, frame: Uint8Array): void {
@@ -400,7 +447,7 @@ export class Session implements ClientSession {
     if (this.#options.isHalted?.()) return this.#close("the node has stopped after a fatal error", true);
     const { requests } = this.#memory;
     const out: Uint8Array[] = [];
-    const callbacks: (() => void)[] = [];
+    const borrowers: Slot[] = [];
     let count = 0;
     let requestBytes = 0;
     let writtenBytes = 0;
@@ -414,7 +461,7 @@ export class Session implements ClientSession {
       }
       requestBytes += slot.requestBytes;
       closeReason = slot.closeReason;
-      if (slot.afterResponse !== undefined) callbacks.push(slot.afterResponse);
+      if (slot.afterResponse !== undefined) borrowers.push(slot);
     }
     this.#slots.splice(0, count);
     this.#inFlightBytes -= requestBytes;
@@ -422,10 +469,19 @@ export class Session implements ClientSession {
     const doneBytes = requestBytes + count * LENGTH_BYTES;
     this.#heldBytes -= doneBytes;
     requests.release(doneBytes);
-    const onWritten = callbacks.length === 0 ? undefined : () => callAll(callbacks);
-    this.#reader.written(writtenBytes, out.length === 0 || this.#options.connection.write(out, onWritten));
+    this.#reader.written(writtenBytes, out.length === 0 || this.#write(out, borrowers));
     if (closeReason !== undefined) return this.#close(closeReason);
     this.#pump();
+  }
+
+  /** @param borrowers The responses whose chunks lie in reused memory. */
+  #write(chunks: readonly Uint8Array[], borrowers: readonly Slot[]): boolean {
+    const { connection } = this.#options;
+    if (borrowers.length === 0) return connection.write(chunks);
+    const onWritten = () => {
+      for (const { afterResponse } of borrowers) afterResponse!();
+    };
+    return connection.write(chunks, onWritten, (chunk) => borrowers.some(({ mayTransfer }) => mayTransfer?.(chunk)));
   }
 
   #regulate(): void {
@@ -451,6 +507,11 @@ export class Session implements ClientSession {
     this.#closed = true;
     this.#revocationTimer?.cancel();
     this.#throttle?.end();
+    for (const { holdsRecords, requestBytes } of this.#slots) {
+      if (!holdsRecords) continue;
+      this.#inFlightBytes -= requestBytes;
+      this.#heldBytes -= requestBytes;
+    }
     this.#slots.length = 0;
     this.#waiting = [];
     this.#reader.end();
@@ -476,7 +537,7 @@ export class Session implements ClientSession {
     const { connection } = this.#options;
     return {
       get partialBytes() {
-        return session.#frames.bufferedBytes;
+        return session.#partialBytes;
       },
       get idleBytes() {
         // If the broker has paused the socket and the client is reading, the client is not the one stalling.
@@ -507,10 +568,6 @@ export class Session implements ClientSession {
 }
 
 /** A frame starts with the two-byte API key. */
-function isFetch(waiting: WaitingFrame | undefined): boolean {
+function isFetch(waiting: ReceivedFrame | undefined): boolean {
   return waiting !== undefined && waiting.frame[0] === 0 && isFetchApi(waiting.frame[1]!);
-}
-
-function callAll(callbacks: readonly (() => void)[]): void {
-  for (const callback of callbacks) callback();
 }

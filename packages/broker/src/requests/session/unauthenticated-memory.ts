@@ -37,13 +37,13 @@ export class UnauthenticatedMemory {
   }
 
   /**
-   * Charges a session for one read. This may close any unauthenticated session, including the caller.
+   * Charges a session for its reads. This may close any unauthenticated session, including the caller.
    *
    * @param reservedBytes Allocated for the rest of an incomplete request.
    */
-  charge(session: UnauthenticatedSession, readBytes: number, reservedBytes: number): void {
+  charge(session: UnauthenticatedSession, readBytes: number, reservedBytes: number, readCount: number): void {
     const before = this.#accounts.get(session);
-    const receivedBytes = (before?.receivedBytes ?? 0) + readBytes + READ_OVERHEAD_BYTES;
+    const receivedBytes = (before?.receivedBytes ?? 0) + readBytes + readCount * READ_OVERHEAD_BYTES;
     const chargedBytes = Math.max(0, receivedBytes + reservedBytes - FREE_BYTES);
     this.#accounts.set(session, { receivedBytes, chargedBytes });
     this.#chargedBytes += chargedBytes - (before?.chargedBytes ?? 0);

@@ -78,8 +78,8 @@ describe("BatchIntake", () => {
   it("reads the first medium compressed batches of each turn synchronously, and offloads the others", () => {
     const { gone: completed, take, calls, turns } = rig();
     const medium = batch(20_000, { compressed: true });
-    for (let count = 0; count < 6; count++) take("medium", 0, medium);
-    expect([completed.length, calls.length]).toEqual([4, 2]);
+    for (let count = 0; count < 16; count++) take("medium", 0, medium);
+    expect([completed.length, calls.length]).toEqual([14, 2]);
     turns.next();
     take("next turn", 1, medium);
     expect([completed.at(-1), calls.length]).toEqual(["next turn true", 2]);
@@ -88,8 +88,8 @@ describe("BatchIntake", () => {
   it("offloads small compressed batches if a turn has very many", () => {
     const { gone: completed, take, calls } = rig();
     const small = batch(1000, { compressed: true, repeats: true });
-    for (let count = 0; count < 200; count++) take("small", 0, small);
-    expect([completed.length, calls.length]).toEqual([128, 72]);
+    for (let count = 0; count < 300; count++) take("small", 0, small);
+    expect([completed.length, calls.length]).toEqual([256, 44]);
   });
 
   it("reads very many records over several event loop turns, and keeps the order", () => {
@@ -138,6 +138,17 @@ describe("BatchIntake", () => {
     expect([steps.splice(0), end(), end()]).toEqual([[], ["first true"], ["second true", "third true"]]);
     intake.read(large, batch(10), ANY, () => steps.push("later"));
     expect([steps, ends]).toEqual([["later"], []]);
+  });
+
+  it("trusts a summary that satisfies the rules, and reads the records otherwise", () => {
+    const { intake, calls } = rig();
+    const reports: unknown[] = [];
+    const summary = { minTimestamp: 1, maxTimestamp: 1, hasAllKeys: false };
+    const large = { ...batch(70_000, { compressed: true }), summary };
+    intake.read(partition(), large, ANY, (report) => reports.push(report));
+    expect([reports, calls.length]).toEqual([[{ ok: true, maxTimestamp: 1 }], 0]);
+    intake.read(partition(), large, { ...ANY, keysNeeded: true }, (report) => reports.push(report));
+    expect([reports.length, calls.length]).toEqual([1, 1]);
   });
 
   it("works without a worker thread", () => {

@@ -6,7 +6,7 @@ import {
   type RecordRules,
   type RecordsReport,
 } from "@chronik/kafka-protocol";
-import { RecordsCheck } from "@chronik/kafka-protocol/internal";
+import { RecordsCheck, reportFromSummary } from "@chronik/kafka-protocol/internal";
 import type { BrokerPorts } from "../../../ports.ts";
 import type { Partition } from "../partition.ts";
 import { OrderedWork } from "./ordered-work.ts";
@@ -14,16 +14,13 @@ import { type FramedBatch, type IntakeReport, type SizeLimitsOf, topicSizeLimits
 import { Recompression } from "./recompression.ts";
 import { SchemaValidation } from "./schema-validation.ts";
 
-/**
- * Maximum compressed and decompressed sizes of the two classes of batches that are validated on the event loop, while
- * the turn's budget lasts. A thread costs a quarter more CPU time for them, so it gets only the rest, and all larger
- * batches. A small batch has a lower limit on its output, so that many of them fit into a turn.
- */
-const SMALL = { batchBytes: 8 * 1024, recordsBytes: 64 * 1024 };
-const MEDIUM = { batchBytes: 64 * 1024, recordsBytes: 512 * 1024 };
-/** The part of a turn's budget that a batch takes. The budget lasts about 1 ms with medium LZ4 batches. */
-const SMALL_BATCH_SHARE = 1 / 128;
-const MEDIUM_BATCH_SHARE = { lz4: 1 / 32, snappy: 1 / 32, zstd: 1 / 4, gzip: 1 / 4 } as const;
+/** Maximum size of a compressed batch that is validated on the event loop. */
+const BATCH_BYTES_MAX = 64 * 1024;
+/** Budget of compressed bytes per event loop turn: about 2 ms with gzip. A batch takes at least 1/256 of it. */
+const COMPRESSED_BYTES_PER_TURN = 256 * 1024;
+const CHARGED_BYTES_MIN = 1024;
+/** A batch that expands to more than this many times its charge goes to the thread, so the budget bounds the output. */
+const EXPANSION_MAX = 64;
 /** Budget of uncompressed records per event loop turn, across all batches: about 2 ms. */
 const RECORDS_PER_TURN = 100_000;
 
@@ -42,7 +39,7 @@ interface SlowReading {
 type IntakePorts = Pick<BrokerPorts, "decompression" | "recordsReader" | "timers">;
 
 /**
- * Validates the records of produced batches before they are appended.
+ * Validates the records of produced batches before they are appended, unless a network thread has already done so.
  *
  * Invariant: the batches of a partition complete in arrival order, although large compressed ones are read on worker
  * threads, those with very many records over several event loop turns, and some wait for the schema registry.
@@ -62,8 +59,8 @@ export class BatchIntake {
   readonly #slow: SlowReading[] = [];
   /** Records read since the budget was last reset. */
   #recordsRead = 0;
-  /** The part of the budget for compressed batches that is spent. */
-  #spentShare = 0;
+  /** Bytes charged for compressed batches since then. */
+  #compressedBytes = 0;
   #planned = false;
 
   constructor(
@@ -139,16 +136,18 @@ export class BatchIntake {
   }
 
   /** Returns null if reading inline would take too long. */
-  #readInline({ bytes, header }: FramedBatch, rules: RecordRules): RecordsReport | null {
+  #readInline({ bytes, header, summary }: FramedBatch, rules: RecordRules): RecordsReport | null {
+    const known = summary === undefined ? null : reportFromSummary(summary, rules);
+    if (known !== null) return known;
     const { decompression, recordsReader } = this.#ports;
     const codec = batchCompression(header.attributes);
     if (codec === "none" && !this.#hasTimeFor(header)) return null;
     if (codec === "none" || codec === null || recordsReader === undefined) {
       return checkBatchRecords(bytes, header, rules, { with: decompression, bytesMax: DECOMPRESSED_BYTES_MAX });
     }
-    const isSmall = header.sizeBytes <= SMALL.batchBytes;
-    if (!this.#hasTimeToDecompress(header, isSmall ? SMALL_BATCH_SHARE : MEDIUM_BATCH_SHARE[codec])) return null;
-    const bytesMax = (isSmall ? SMALL : MEDIUM).recordsBytes;
+    const chargedBytes = Math.max(header.sizeBytes, CHARGED_BYTES_MIN);
+    if (!this.#hasTimeToDecompress(header, chargedBytes)) return null;
+    const bytesMax = chargedBytes * EXPANSION_MAX;
     const report = checkBatchRecords(bytes, header, rules, { with: decompression, bytesMax });
     return !report.ok && report.kind === "tooLarge" ? null : report;
   }
@@ -167,10 +166,11 @@ export class BatchIntake {
     return fits;
   }
 
-  #hasTimeToDecompress(header: BatchHeader, share: number): boolean {
-    if (header.sizeBytes > MEDIUM.batchBytes || this.#spentShare >= 1 || !this.#hasTimeFor(header)) return false;
-    this.#spentShare += share;
-    if (this.#spentShare >= 1 / 4) this.#plan();
+  #hasTimeToDecompress(header: BatchHeader, chargedBytes: number): boolean {
+    if (chargedBytes > BATCH_BYTES_MAX || this.#compressedBytes >= COMPRESSED_BYTES_PER_TURN) return false;
+    if (!this.#hasTimeFor(header)) return false;
+    this.#compressedBytes += chargedBytes;
+    if (this.#compressedBytes * 4 >= COMPRESSED_BYTES_PER_TURN) this.#plan();
     return true;
   }
 
@@ -184,7 +184,7 @@ export class BatchIntake {
   #beginTurn(): void {
     this.#planned = false;
     this.#recordsRead = 0;
-    this.#spentShare = 0;
+    this.#compressedBytes = 0;
     const [slow] = this.#slow;
     if (slow === undefined) return;
     const report = slow.check.next(RECORDS_PER_TURN / 2);

@@ -17,6 +17,7 @@ import {
   stampTimestamps,
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
+import type { RecordsSummary } from "@chronik/kafka-protocol/internal";
 import type { AppendOrigin, LeaderBatch } from "../log/replica-state.ts";
 import type { PartitionConfig } from "../partition-host.ts";
 
@@ -28,6 +29,8 @@ export interface FramedBatch {
   readonly kind: "framed";
   readonly bytes: Uint8Array;
   readonly header: BatchHeader;
+  /** See `BatchRules.summary`. */
+  readonly summary?: RecordsSummary | undefined;
 }
 
 export interface RejectedBatch {
@@ -59,6 +62,8 @@ export interface BatchRules {
   readonly logAppendTime: boolean;
   /** The result of the checksum verification, if it was already done. */
   readonly isIntact?: boolean | undefined;
+  /** Set if a network thread has verified the checksum and the records. */
+  readonly summary?: RecordsSummary | undefined;
   /** The origin of the batch. Default `client`. */
   readonly origin?: AppendOrigin;
 }
@@ -72,9 +77,8 @@ export function frameProducedBatch(records: Uint8Array | null, rules: BatchRules
   if (records === null || read === null) return rejected(errorCodes.INVALID_RECORD, "the request has no record batch");
   if (!read.ok) return rejectHeader(records, read.problem);
   const { header } = read;
-  return (
-    sizeProblem(records, header, rules) ?? headerProblem(header, rules) ?? { kind: "framed", bytes: records, header }
-  );
+  const problem = sizeProblem(records, header, rules) ?? headerProblem(header, rules);
+  return problem ?? { kind: "framed", bytes: records, header, summary: rules.summary };
 }
 
 /**
@@ -156,7 +160,7 @@ function sizeProblem(records: Uint8Array, header: BatchHeader, rules: BatchRules
     return rejected(errorCodes.INVALID_RECORD, "more than one record batch for a partition");
   }
   if (sizeBytes > records.byteLength) return rejected(errorCodes.INVALID_RECORD, "the record batch is incomplete");
-  if (!(rules.isIntact ?? verifyBatchCrc(records, 0))) {
+  if (rules.summary === undefined && !(rules.isIntact ?? verifyBatchCrc(records, 0))) {
     return rejected(errorCodes.CORRUPT_MESSAGE, "the batch's CRC does not match its contents");
   }
   return null;
