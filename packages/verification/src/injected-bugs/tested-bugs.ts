@@ -62,7 +62,7 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     replace: "    if (segment !== this.segment || segment.truncations < this.#truncations) return false;",
     test: {
       file: "packages/wal/src/log/loaded-parts.test.ts",
-      name: "is truncated and continues with other batches",
+      name: "is truncated and continues in the same epoch",
     },
   },
   {
@@ -345,8 +345,8 @@ export const TESTED_BUGS: readonly InjectedBug[] = [
     find: "    this.#hint({ offset, segment, position: position + end });",
     replace: "    this.#hint({ offset, segment, position: position + framing.frame(target, 0)!.sizeBytes });",
     test: {
-      file: "packages/wal/src/log/partition-log.property.test.ts",
-      name: "behaves like an array of batches under any sequence of operations",
+      file: "packages/wal/src/log/loaded-parts.test.ts",
+      name: "a read continues where an earlier read of several batches has ended",
     },
   },
   {

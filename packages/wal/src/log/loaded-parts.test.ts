@@ -14,6 +14,11 @@ const CHANGES: Readonly<Record<string, (fixture: WalFixture, log: PartitionLog) 
     log.truncateTo(OFFSET, () => {});
     fixture.append(log, { leaderEpoch: 1, payloadBytes: 100 }, { leaderEpoch: 1, payloadBytes: 50 });
   },
+  // The check of the leader epochs cannot tell these batches from the earlier ones.
+  "is truncated and continues in the same epoch": (fixture, log) => {
+    log.truncateTo(OFFSET, () => {});
+    fixture.append(log, { payloadBytes: 100, fill: 77 }, { payloadBytes: 50 });
+  },
   "is compacted": (fixture, log) => {
     const replacement = log.replaceable.begin({ baseOffset: 4, endOffset: 8 });
     replacement.append(emptyBatch({ baseOffset: 4, lastOffset: 7, leaderEpoch: 0 }));
@@ -195,4 +200,12 @@ test.for([100, 4096])("prefetching serves no batch at a wrong offset, with an in
       flip();
     }
   }
+});
+
+test("a read continues where an earlier read of several batches has ended", () => {
+  const fixture = new WalFixture();
+  const log = grown(fixture);
+  const whole = log.read({ offset: 4, bytesMax: 10_000 });
+  const first = log.read({ offset: 4, endOffset: 6, bytesMax: 10_000 });
+  expect(log.read({ offset: 6, bytesMax: 10_000 })).toEqual(whole.subarray(first.length));
 });
