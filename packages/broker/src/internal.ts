@@ -131,7 +131,7 @@ export { leaderEpochAt } from "./partitions/replica/transactions/in-doubt-transa
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/transactions/lost-markers.ts";
 export type { FramedInput, ReceivedFrame, ReceivedProgress } from "./ports.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
-export { isSummarized, summarizeRequest } from "./requests/session/batch-summaries.ts";
+export { isProduce, summarizeRequest } from "./requests/session/batch-summaries.ts";
 export { FrameError, FrameReader } from "./requests/session/frame-reader.ts";
 export { encodeOutbox, outboxIn } from "./schedule/outbox-records.ts";
 export type { OutboxBatch, StoredOutbox } from "./schedule/stored-records.ts";

@@ -309,8 +309,8 @@ export interface FramedInput {
   readonly unauthenticatedBytesMax: number;
   /** Number of bytes that all clients together may still send before the request pool is full. */
   readonly freeBytes: number;
-  /** Whether complete requests wait to be dispatched. */
-  readonly hasQueued: boolean;
+  /** Whether a complete Produce request waits to be dispatched. */
+  readonly hasQueuedProduce: boolean;
   receive(progress: ReceivedProgress, frames: readonly ReceivedFrame[]): void;
   /**
    * Replaces `ClientSession.drained` if the kernel has accepted the writes at once, although the caller could not know

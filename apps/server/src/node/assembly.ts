@@ -230,7 +230,8 @@ export class Assembly {
     const wanted = isEmbedded && networkThreads.isDefault ? 0 : networkThreads.count;
     const threadsMax = Math.min(wanted, networkThreadsWithin(this.files));
     const limits = { freeBufferBytes: memory.freeBufferBytes, reservedBytesMax: broker.queuedRequestBytesMax! };
-    const threads = new NetworkThreads({ threadsMax, limits, buffers, logger });
+    const responseBytesMax = broker.queuedResponseBytesMax!;
+    const threads = new NetworkThreads({ threadsMax, limits, responseBytesMax, buffers, logger });
     this.#running.defer(() => threads.close());
     return threads;
   }

@@ -1,5 +1,5 @@
 import type { ClientSession } from "@chronik/broker";
-import { FrameError, FrameReader, isSummarized, summarizeRequest } from "@chronik/broker/internal";
+import { FrameError, FrameReader, isProduce, summarizeRequest } from "@chronik/broker/internal";
 import { nodeDecompression } from "@chronik/common/compression";
 import { nodeAllocate } from "@chronik/wal/internal/node";
 import type { ServedConnection } from "./client-socket.ts";
@@ -136,7 +136,7 @@ export class FramingSession implements ClientSession {
       this.#frames.push(
         bytes,
         (frame, owner) => {
-          const summarizing = isTrusted && isSummarized(frame) ? summarizeRequest(frame, nodeDecompression) : null;
+          const summarizing = isTrusted && isProduce(frame) ? summarizeRequest(frame, nodeDecompression) : null;
           this.#queued.push({ frame, ownsBuffer: owner !== null, summarizing });
         },
         isTransient,

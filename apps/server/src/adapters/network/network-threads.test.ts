@@ -36,7 +36,7 @@ class RecordingSession implements ClientSession {
     frameBytesMax: 64 * MIB,
     unauthenticatedBytesMax: Number.POSITIVE_INFINITY,
     freeBytes: 64 * MIB,
-    hasQueued: false,
+    hasQueuedProduce: false,
     receive: ({ receivedBytes, readCount }: ReceivedProgress, frames: readonly ReceivedFrame[]) => {
       this.receivedBytes += receivedBytes;
       this.readCount += readCount;
@@ -81,7 +81,7 @@ async function open({ threadsMax = 1, code = FROM_SOURCE, rules, onAccept }: Rig
   };
   const buffers = new BufferPool();
   const limits = { freeBufferBytes: 8 * MIB, reservedBytesMax: 8 * MIB };
-  const threads = new NetworkThreads({ threadsMax, limits, buffers, logger, start });
+  const threads = new NetworkThreads({ threadsMax, limits, responseBytesMax: 32 * MIB, buffers, logger, start });
   if (rules) threads.useRules("A", rules);
   const sessions: RecordingSession[] = [];
   const limiter = new ConnectionLimiter({ max: 100, waitingMax: 10 });
@@ -201,7 +201,7 @@ describe("requests", () => {
   it("that are queued when the client ends its stream are still handled, and get their responses", async () => {
     const { dial, limiter } = await open();
     const { socket, session } = await dial();
-    session.framed.hasQueued = true;
+    session.framed.hasQueuedProduce = true;
     session.connection.pause();
     socket.end(frameOf(10));
     await eventually(() => expect(session.frames).toHaveLength(1));
@@ -210,7 +210,7 @@ describe("requests", () => {
     other.socket.write(frameOf(1));
     await eventually(() => expect(other.session.frames).toHaveLength(1));
     expect(session.events).toEqual([]);
-    session.framed.hasQueued = false;
+    session.framed.hasQueuedProduce = false;
     session.connection.resume();
     session.connection.write([frameOf(3)]);
     expect(Buffer.concat(await socket.toArray())).toEqual(frameOf(3));
@@ -303,6 +303,8 @@ it("reads and verifies segments up to the first corrupt batch, even if the file 
   const read = (position: number) =>
     new Promise<VerifiedRead | null>((done) => expect(threads.read(file, position, contents.length, done)).toBe(true));
   const reads = Promise.all([read(0), read(1)]);
+  // The response pool has space for two fetches that it has not charged.
+  expect(threads.read(file, 0, contents.length, () => {})).toBe(false);
   file.close();
   const [whole, short] = await reads;
   expect([contents.equals(whole!.bytes), whole!.verifiedBytes, short]).toEqual([true, 2 * batch.length, null]);

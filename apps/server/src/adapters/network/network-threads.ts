@@ -15,14 +15,21 @@ import { ThreadSocket } from "./thread-socket.ts";
 
 /** Below this size, the two messages cost the event loop about as much as the read. */
 const READ_BYTES_MIN = 128 * 1024;
-/** The event loop does further reads itself. This also bounds the data that is read but not yet sent. */
+/** The event loop does further reads itself. */
 const READS_PER_THREAD_MAX = 8;
+/**
+ * The response pool is charged only when a fetch has all its records, which can be 8 MiB. With one read in flight per
+ * this much of the pool, the records that are not charged yet stay within half of it.
+ */
+const POOL_BYTES_PER_READ = 16 * 1024 * 1024;
 
 export interface NetworkThreadsOptions {
   /** With 0, the event loop serves all connections. */
   readonly threadsMax: number;
   /** The limits of all threads together. */
   readonly limits: ThreadLimits;
+  /** `queued.max.response.bytes`. */
+  readonly responseBytesMax: number;
   readonly buffers: Buffers;
   readonly logger: Logger;
   /** Default: the built worker next to this file. */
@@ -81,6 +88,9 @@ export class NetworkThreads implements VerifyingReader {
   ): boolean {
     const thread = least(this.#threads, ({ isReady, readCount }) => (isReady ? readCount : Number.POSITIVE_INFINITY));
     if (thread?.isReady !== true || thread.readCount >= READS_PER_THREAD_MAX) return false;
+    let readCount = 0;
+    for (const each of this.#threads) readCount += each.readCount;
+    if (readCount * POOL_BYTES_PER_READ >= this.#options.responseBytesMax) return false;
     const loan = file.lend?.(position, sizeBytes);
     if (!loan) return false;
     thread.read({ loan, owner, done }, position, owner?.allocate(sizeBytes) ?? nodeAllocate(sizeBytes));

@@ -176,12 +176,13 @@ export class ThreadConnection implements ServedConnection {
 
   /**
    * Ends the stream to a client that has ended its own, after the responses of this turn. The session first dispatches
-   * the requests that it has queued: the thread reads ahead, and a producer with acks=0 may write and disconnect.
+   * the Produce requests that it has queued: the thread reads ahead, and a producer with acks=0 may write and
+   * disconnect. Other requests are dropped, because a fetch can wait a long time for memory.
    */
   #planEnd(): void {
     if (!this.#hasEnded) return;
     setImmediate(() => {
-      if (!this.#isClosing && !this.#input.hasQueued) this.halfClose();
+      if (!this.#isClosing && !this.#input.hasQueuedProduce) this.halfClose();
     });
   }
 

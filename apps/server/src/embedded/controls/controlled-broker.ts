@@ -67,8 +67,8 @@ export class ControlledBroker extends BrokerNode {
         get freeBytes() {
           return framed.freeBytes;
         },
-        get hasQueued() {
-          return framed.hasQueued;
+        get hasQueuedProduce() {
+          return framed.hasQueuedProduce;
         },
         receive: (progress, frames) => this.#gate.pass(() => framed.receive(progress, frames)),
         accepted: () => this.#gate.pass(() => framed.accepted()),

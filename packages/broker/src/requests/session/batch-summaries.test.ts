@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { type Decompression, encodeBatch, encodeRequest, produce } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
-import { isSummarized, SCHEDULING_HEADERS, summarizeRequest, summaryLookup } from "./batch-summaries.ts";
+import { isProduce, SCHEDULING_HEADERS, summarizeRequest, summaryLookup } from "./batch-summaries.ts";
 
 const decompression: Decompression = {
   decompress: (_, bytes, maxOutputLength) => gunzipSync(bytes, { maxOutputLength }),
@@ -31,10 +31,7 @@ it("finds a summary only for a view of exactly the summarized bytes", () => {
   const frame = frameOf([null, batch]);
   const summaryOf = summaryLookup(frame, summarize(frame));
   const view = frame.subarray(frame.indexOf(batch), frame.indexOf(batch) + batch.length);
-  expect([isSummarized(frame), summaryOf(view)]).toEqual([
-    true,
-    { minTimestamp: 5, maxTimestamp: 5, hasAllKeys: true },
-  ]);
+  expect([isProduce(frame), summaryOf(view)]).toEqual([true, { minTimestamp: 5, maxTimestamp: 5, hasAllKeys: true }]);
   for (const other of [batch, view.subarray(1), view.subarray(0, -1)]) expect(summaryOf(other)).toBeUndefined();
 });
 

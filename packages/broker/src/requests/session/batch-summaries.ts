@@ -32,8 +32,8 @@ const ELEMENTS_MAX = 20_000;
 /** A summary is five numbers, which cost less to post than an object: position, size, and its three members. */
 const SUMMARY_LENGTH = 5;
 
-/** Returns whether a frame is one for {@link summarizeRequest}. A frame starts with the two-byte API key. */
-export function isSummarized(frame: Uint8Array): boolean {
+/** A frame starts with the two-byte API key. */
+export function isProduce(frame: Uint8Array): boolean {
   return frame[0] === 0 && frame[1] === produce.key;
 }
 

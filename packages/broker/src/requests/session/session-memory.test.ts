@@ -382,3 +382,13 @@ describe("abandoned requests", () => {
     expect(node.memory.requests).toMatchObject({ used: 0, inFlightBytes: 0 });
   });
 });
+
+it("only a queued Produce request keeps the connection of a client that has ended its stream", () => {
+  const client = new Client(new Node(), SMALL);
+  client.connection.isWritable = false;
+  client.session.data(fetchOf(2000 * KB));
+  for (let count = 0; count < 3; count++) client.session.data(SMALL);
+  expect([client.connection.paused, client.session.framed.hasQueuedProduce]).toEqual([true, false]);
+  client.session.data(produceOf(KB));
+  expect(client.session.framed.hasQueuedProduce).toBe(true);
+});

@@ -29,7 +29,7 @@ import type { Handler } from "../dispatch/handler.ts";
 import { ClientThrottle } from "../quotas/client-throttle.ts";
 import type { QuotaKeeper } from "../quotas/quota-keeper.ts";
 import { type AuthenticationServices, authenticatorFor, type SaslAuthenticator } from "./authentication.ts";
-import { summaryLookup } from "./batch-summaries.ts";
+import { isProduce, summaryLookup } from "./batch-summaries.ts";
 import { ClientReader } from "./client-reader.ts";
 import { ELEMENT_LIMITS } from "./element-limits.ts";
 import { encodeBoundedResponse } from "./encode-response.ts";
@@ -182,8 +182,8 @@ export class Session implements ClientSession {
       get freeBytes() {
         return session.#nodeMemory.requests.freeBytes;
       },
-      get hasQueued() {
-        return session.#waiting.length > 0;
+      get hasQueuedProduce() {
+        return session.#waiting.some(({ frame }) => isProduce(frame));
       },
       receive: (progress, frames) => this.#accept(progress, frames),
       accepted: () => {
