@@ -44,7 +44,10 @@ describe.each([
       await eventually("a leader", () => client.findTopic(topic));
       const values = Array.from({ length: 12 }, (_, at) => valueFor(`${topic} ${at}`));
       for (const value of values) expect(await client.produce(topic, value)).toBe(errorCodes.NONE);
-      const consumed = (await client.consume(topic)) as string[];
+      const consumed: string[] = [];
+      // A node that has just sent several megabytes gives a new consumer only a part.
+      while (consumed.length < values.length)
+        consumed.push(...((await client.consume(topic, consumed.length)) as string[]));
       return consumed.length === values.length && consumed.every((value, at) => value === values[at]);
     };
     expect(await Promise.all(topics.map(produceAndConsume))).toEqual(topics.map(() => true));
