@@ -45,14 +45,14 @@ describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("startBroker with %s",
   );
 
   it("accepts a batch, and finds a record inside it by its timestamp", async () => {
-    expect(await produceWith(await compressorFor({ codec, level: 3 }))).toBe(errorCodes.NONE);
+    expect(await produceWith(compressorFor({ codec, level: 3 }))).toBe(errorCodes.NONE);
     const topics = [{ name: codec, partitions: [{ partitionIndex: 0, timestamp: 1500 }] }];
     const response = await client.ask(listOffsets, { replicaId: -1, topics }, 8);
     expect(response.topics[0]?.partitions[0]).toMatchObject({ errorCode: 0, offset: 1, timestamp: 2000 });
   });
 
   it("rejects a batch whose compressed records are truncated", async () => {
-    const compress = await compressorFor({ codec, level: 3 });
+    const compress = compressorFor({ codec, level: 3 });
     expect(await produceWith((bytes) => compress(bytes).subarray(0, -10))).toBe(errorCodes.INVALID_RECORD);
   });
 });

@@ -57,7 +57,7 @@ function canShareBatch({ timestamp }: ProducedRecord): boolean {
 
 /** Returns an encoder for the batches of {@link takeBatch}. */
 export async function batchEncoder(codec: CompressionCodec, level = codec === "gzip" ? -1 : 3): Promise<BatchEncoder> {
-  const compress = await compressorFor({ codec, level });
+  const compress = compressorFor({ codec, level });
   const compression = codec !== "none" && {
     codec,
     with: { compress: (_: string, plain: Uint8Array) => compress(plain), decompress: unreachable },

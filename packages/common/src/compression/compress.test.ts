@@ -29,7 +29,7 @@ describe.each([
   ["lz4", decompressFrameSync],
   ["snappy", readSnappyJava],
 ] as const)("the output of %s passes validation, and another implementation reads it", async (codec, read) => {
-  const compress = await compressorFor({ codec, level: 1 });
+  const compress = compressorFor({ codec, level: 1 });
 
   function check(plain: Buffer): void {
     const packed = Buffer.from(compress(plain));

@@ -7,7 +7,7 @@ import { compressSnappy } from "./snappy/compress-snappy.ts";
 export type Compress = (bytes: Uint8Array) => Uint8Array;
 
 /** Returns a compressor for the codec. */
-export async function compressorFor({ codec, level }: CompressionTarget): Promise<Compress> {
+export function compressorFor({ codec, level }: CompressionTarget): Compress {
   switch (codec) {
     case "none":
       return (bytes) => bytes;

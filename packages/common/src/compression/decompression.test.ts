@@ -63,7 +63,7 @@ describe("nodeDecompression", () => {
 
 describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("round trip, %s", async (codec) => {
   const { decompress, decompressTransient } = nodeDecompression;
-  const compress = await compressorFor({ codec, level: 1 });
+  const compress = compressorFor({ codec, level: 1 });
   const small = compress(plain);
 
   it("returns results that the caller owns, and that keep no other memory alive", () => {
@@ -101,7 +101,7 @@ describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("round trip, %s", asyn
 });
 
 it.each(["gzip", "snappy", "zstd"] as const)("%s: the next call frees a transient result", async (codec) => {
-  const compress = await compressorFor({ codec, level: 1 });
+  const compress = compressorFor({ codec, level: 1 });
   const read = (sizeBytes: number) =>
     nodeDecompression.decompressTransient(codec, compress(Buffer.alloc(sizeBytes)), 2 ** 25);
   const results = [100_000, 6_000_000, 100, 100].map((sizeBytes) => read(sizeBytes).buffer as ArrayBuffer);

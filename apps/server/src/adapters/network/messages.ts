@@ -69,7 +69,7 @@ export interface Status extends ReceivedProgress {
   readonly frames: readonly SentFrame[];
   /** Total size of the writes after which the socket is no longer congested. */
   readonly flushedBytes: number;
-  /** Whether the socket had to drain for that. */
+  /** Whether the socket has emitted `drain` since the last report. If not, the kernel accepted the writes at once. */
   readonly hasDrained: boolean;
   /** See `ClientConnection.takenBytes`. */
   readonly takenBytes: number;

@@ -4,6 +4,7 @@ import type { Logger } from "@chronik/broker";
 import type { BufferOwner, Buffers, DescriptorLoan, VerifiedRead } from "@chronik/wal";
 import type { Report, SocketReport } from "./messages.ts";
 import { WINDOW_BYTES_MAX } from "./read-window.ts";
+import { reuseBuffer } from "./reuse-buffer.ts";
 import { ThreadLink } from "./thread-link.ts";
 import type { Placement } from "./thread-socket.ts";
 
@@ -100,7 +101,7 @@ export class NetworkThread {
       case "read":
         return this.#completeRead(report.result);
       case "buffer":
-        return this.link.reuse(report.buffer);
+        return reuseBuffer(this.#options.buffers, report.buffer);
       case "log":
         return this.#options.logger[report.level](...report.args);
       default: {

@@ -1,4 +1,5 @@
 // A network thread. It serves the sockets that the event loop hands over, and reads segments for fetches.
+
 import { readSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
 import { kafkaBatchFraming, type Logger } from "@chronik/broker";
@@ -13,6 +14,7 @@ import { FramingContext } from "./framing-context.ts";
 import { FramingSession } from "./framing-session.ts";
 import type { Command, ReadCommand, Report, ThreadLimits } from "./messages.ts";
 import { Outbox } from "./outbox.ts";
+import { reuseBuffer } from "./reuse-buffer.ts";
 
 const limits: ThreadLimits = workerData;
 const outbox = new Outbox<Report>(parentPort!);
@@ -46,7 +48,7 @@ function execute(command: Command): void {
     case "window":
       return confirmWindow(command.sizeBytes);
     case "buffer":
-      return reuse(command.buffer);
+      return reuseBuffer(buffers, command.buffer);
     case "read":
       return postRead(read(command));
     case "stop":
@@ -93,12 +95,6 @@ function serve(command: Command & { kind: "serve" }): void {
     return session;
   };
   sockets.get(id)?.serve({ accept }, () => sessions.get(id)?.reportAfterRequests({ kind: "ended", id }));
-}
-
-function reuse(buffer: ArrayBufferLike): void {
-  const owner = buffers.owner();
-  owner.adopt(new Uint8Array(buffer));
-  owner.release();
 }
 
 function read({ descriptor, position, bytes }: ReadCommand): VerifiedRead | null {

@@ -42,7 +42,7 @@ export class Outbox<Message> {
     this.#timer ??= setTimeout(this.#onTimer, LAZY_MS).unref();
   }
 
-  /** Posts a message now and alone. If its handle cannot be transferred, this throws, and no other message is lost. */
+  /** Transfers a socket in a post of its own, so that no other message is lost if the transfer throws. */
   sendHandle(message: Message, handle: object): void {
     this.flush();
     this.#port.postMessage([message], [handle as Transferable]);

@@ -28,13 +28,6 @@ export class ThreadLink {
     return owner;
   }
 
-  /** Takes back a buffer that the thread has written to its socket. */
-  reuse(buffer: ArrayBufferLike): void {
-    const owner = this.#buffers.owner();
-    owner.adopt(new Uint8Array(buffer));
-    owner.release();
-  }
-
   /** Sends a write. The chunks are not referenced afterward: each is transferred if it may be, and otherwise copied. */
   write(command: Command & { kind: "write" }, mayTransfer?: (chunk: Uint8Array) => boolean): void {
     const { id, isAwaited } = command;

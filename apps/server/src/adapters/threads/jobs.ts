@@ -1,7 +1,7 @@
 /** The work that the threads do, and that the event loop takes over if they fail. */
 import { gzipSync } from "node:zlib";
 import type { CompressionTarget } from "@chronik/broker";
-import { type Compress, compressorFor, nodeDecompression } from "@chronik/common/compression";
+import { compressorFor, nodeDecompression } from "@chronik/common/compression";
 import {
   type BatchHeader,
   type Compression,
@@ -37,13 +37,9 @@ export interface RecompressionJob {
   readonly to: CompressionTarget;
 }
 
-const compressors = new Map<string, Promise<Compress>>();
-
 /** Returns the recompressed batch in a new buffer, or null if its records cannot be decompressed. */
-export async function recompress({ batch, to }: RecompressionJob): Promise<Uint8Array | null> {
-  const name = `${to.codec} ${to.level}`;
-  const loading = compressors.getOrInsertComputed(name, () => compressorFor(to));
-  const compress = await loading;
+export function recompress({ batch, to }: RecompressionJob): Uint8Array | null {
+  const compress = compressorFor(to);
   const read = readBatchHeader(batch);
   if (!read.ok) return null;
   const compression = {

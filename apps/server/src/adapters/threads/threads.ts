@@ -23,7 +23,10 @@ export interface ThreadsOptions {
 
 export type Closable<Port> = Port & { close(): Promise<void> };
 
-/** Four times what clients put into a batch by default. A larger batch can take a second, and must not delay these. */
+/**
+ * Maximum decompressed size on the first thread: four times the largest batch that clients send by default. A larger
+ * batch can take a second, so it goes to the second thread.
+ */
 const ORDINARY_RECORDS_BYTES_MAX = 4_000_000;
 /** Keeps the thread busy while the event loop is, and bounds the copies of the batches. */
 const ORDINARY_JOBS_MAX = 8;
@@ -82,7 +85,7 @@ export function recompressionThread({
       logger.warn("the recompression thread failed; the main thread recompresses batches instead", { error });
     },
     fallback: (job, done) => {
-      recompress(job).then(done, ({ message: error }: Error) => {
+      Promise.try(recompress, job).then(done, ({ message: error }: Error) => {
         logger.error("cannot recompress a batch; it is stored as the producer sent it", { ...job.to, error });
         done(null);
       });

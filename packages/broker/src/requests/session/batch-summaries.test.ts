@@ -1,15 +1,8 @@
-import { gunzipSync, gzipSync } from "node:zlib";
-import { type Decompression, encodeBatch, encodeRequest, produce } from "@chronik/kafka-protocol";
+import { encodeBatch, encodeRequest, produce } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
+import { decompression, gzip } from "../../testing/gzip-codec.ts";
 import { isProduce, SCHEDULING_HEADERS, summarizeRequest, summaryLookup } from "./batch-summaries.ts";
 
-const decompression: Decompression = {
-  decompress: (_, bytes, maxOutputLength) => gunzipSync(bytes, { maxOutputLength }),
-};
-const gzip = {
-  codec: "gzip",
-  with: { ...decompression, compress: (_: string, bytes: Uint8Array) => gzipSync(bytes) },
-} as const;
 const RECORD = { timestamp: 5, key: Uint8Array.of(1), value: new Uint8Array(100) };
 
 function frameOf(batches: readonly (Uint8Array | null)[]): Buffer {

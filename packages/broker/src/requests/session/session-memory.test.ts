@@ -374,9 +374,9 @@ describe("abandoned requests", () => {
 
   it("leave no charge if they have a response or are malformed", () => {
     const node = new Node();
-    const answered = new Client(node, produceOf(KB));
-    answered.send();
-    answered.session.closed();
+    const completed = new Client(node, produceOf(KB));
+    completed.send();
+    completed.session.closed();
     const malformed = produceOf(KB).fill(0x7f, 20, 40);
     node.run([new Client(node, malformed)], 100);
     expect(node.memory.requests).toMatchObject({ used: 0, inFlightBytes: 0 });

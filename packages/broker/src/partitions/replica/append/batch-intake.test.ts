@@ -1,8 +1,8 @@
-import { gunzipSync, gzipSync } from "node:zlib";
-import { type Decompression, encodeBatch, type RecordRules, type RecordsReport } from "@chronik/kafka-protocol";
+import { encodeBatch, type RecordRules, type RecordsReport } from "@chronik/kafka-protocol";
 import type { AppendAhead } from "@chronik/wal";
 import { describe, expect, it } from "vitest";
 import type { RecordsReader } from "../../../ports.ts";
+import { decompression, gzip } from "../../../testing/gzip-codec.ts";
 import { ManualTurns } from "../../../testing/turns.ts";
 import type { Partition } from "../partition.ts";
 import { BatchIntake } from "./batch-intake.ts";
@@ -11,13 +11,6 @@ import { type FramedBatch, frameProducedBatch } from "./produced-batch.ts";
 const clock = { monotonicMs: () => 0, nowMs: () => 0 };
 const ANY: RecordRules = { timestampMin: -Infinity, timestampMax: Infinity, keysNeeded: false };
 const rules = { bytesMax: 1e9, segmentBytesMax: 1e9, zstd: true, logAppendTime: false };
-const decompression: Decompression = {
-  decompress: (_, bytes, maxOutputLength) => gunzipSync(bytes, { maxOutputLength }),
-};
-const gzip = {
-  codec: "gzip",
-  with: { ...decompression, compress: (_: string, bytes: Uint8Array) => gzipSync(bytes) },
-} as const;
 
 /** A batch of one record, with compressible or incompressible bytes. */
 function batch(valueBytes: number, { compressed = false, repeats = false } = {}): FramedBatch {
