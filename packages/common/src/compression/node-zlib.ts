@@ -2,11 +2,8 @@ import type { ZlibOptions } from "node:zlib";
 import { tooLarge } from "./too-large.ts";
 
 const CHUNK_BYTES_MIN = 16 * 1024;
-/**
- * Limits what a false size can allocate. It is also the size of a zstd block: if a longer frame fit into one chunk,
- * libzstd would skip checks that a consumer's streaming decoder makes.
- */
-const CHUNK_BYTES_MAX = 128 * 1024;
+/** Limits what a false size can allocate. Only the pages that the output reaches become resident. */
+const CHUNK_BYTES_MAX = 4 * 1024 * 1024;
 
 export interface ZlibRequest {
   readonly bytesMax: number;
@@ -23,7 +20,7 @@ export function decompressWithZlib(
 ): Uint8Array {
   const options = {
     // Node.js allocates the next chunk as soon as one is full.
-    chunkSize: Math.min(Math.max(expectedBytes + 1, CHUNK_BYTES_MIN), CHUNK_BYTES_MAX),
+    chunkSize: Math.min(Math.max(Math.min(expectedBytes, bytesMax) + 1, CHUNK_BYTES_MIN), CHUNK_BYTES_MAX),
     // Node.js does not accept a limit of 0.
     maxOutputLength: Math.max(bytesMax, 1),
     rejectGarbageAfterEnd,

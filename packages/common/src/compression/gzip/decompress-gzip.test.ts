@@ -1,5 +1,5 @@
-import { crc32, gzipSync } from "node:zlib";
-import { expect, it } from "vitest";
+import zlib, { crc32, gzipSync } from "node:zlib";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { decompressGzip } from "./decompress-gzip.ts";
 
 const member = gzipSync("chronik");
@@ -11,6 +11,21 @@ it("stops at the limit, and works after an error", () => {
   expect(() => read(member.subarray(0, -1))).toThrow("unexpected end");
   expect(() => read(Buffer.from(member).fill(0xff, 10))).toThrow("invalid block type");
   expect(read(member, 7)).toBe("chronik");
+});
+
+it("allocates the declared size at once, but no more than the input or the limit allows", () => {
+  const spy = vi.spyOn(zlib, "gunzipSync");
+  onTestFinished(() => spy.mockRestore());
+  const large = gzipSync(Buffer.alloc(1_000_000, "chronik"));
+  const claiming = Buffer.from(member).fill(0x7f, member.length - 4);
+  expect(decompressGzip(large, 2 ** 28, true)).toHaveLength(1_000_000);
+  expect(() => read(large, 50_000)).toThrow(RangeError);
+  expect(() => read(claiming, 2 ** 28)).toThrow("incorrect length");
+  expect(spy.mock.calls.map(([, options]) => options!.chunkSize)).toEqual([
+    1_000_001,
+    50_001,
+    member.length * 1032 + 1,
+  ]);
 });
 
 it("rejects further members and padding, which are still read from stored batches", () => {

@@ -7,6 +7,8 @@ const HEADER_BYTES = 10;
 const TRAILER_BYTES = 8;
 /** Go's reader rejects a longer name or comment, counting its terminator. */
 const TEXT_BYTES_MAX = 512;
+/** The densest code is a match of 258 bytes, which takes two bits. */
+const RATIO_MAX = 258 * 4;
 
 /**
  * Decompresses gzip members (RFC 1952), and ignores zeros after them.
@@ -20,7 +22,7 @@ export function decompressGzip(input: Uint8Array, bytesMax: number, isStrict: bo
   const view = new DataView(input.buffer, input.byteOffset, input.length);
   if (isStrict) checkHeaderTexts(input, view);
   // A member ends with its uncompressed size.
-  const expectedBytes = view.getUint32(input.length - 4, true);
+  const expectedBytes = Math.min(view.getUint32(input.length - 4, true), input.length * RATIO_MAX);
   return decompressWithZlib(zlib.gunzipSync, input, { bytesMax, expectedBytes, rejectGarbageAfterEnd: isStrict });
 }
 

@@ -1,5 +1,5 @@
 import { tooLarge } from "../too-large.ts";
-import { LAST_LITERALS, LAST_MATCH_BYTES, MATCH_BYTES_MIN } from "./block-format.ts";
+import { LAST_LITERALS, LAST_MATCH_BYTES } from "./block-format.ts";
 import { Lz4Error } from "./lz4-error.ts";
 import { Workspace } from "./workspace.ts";
 import { xxhash32 } from "./xxhash32.ts";
@@ -20,8 +20,6 @@ const BLOCK_SIZE_AT = 5;
 const CONTENT_SIZE_AT = 6;
 /** Larger than any batch. Stops a length from overflowing 32 bits. */
 const LENGTH_MAX = 2 ** 30;
-/** From this length, a call into the runtime is faster than a loop. */
-const LONG_COPY_BYTES = 160;
 const OUT_OF_SPACE = -1;
 
 /**
@@ -106,9 +104,13 @@ function copyBlock({ bytes }: Workspace, at: number, end: number, out: number, l
 /**
  * Decodes the sequences of literals and matches from `at` to `end` (lz4_Block_format.md). Returns the end of the
  * output, or OUT_OF_SPACE if that would be after `limit`. A match may reach back to `floor`.
+ *
+ * Copies move eight bytes at a time, and overwrite up to 15 bytes after their end. V8 compiles `getBigInt64` with
+ * `setBigInt64` to one load and one store; a float could change the bits of a NaN. The usual path through the loop
+ * calls no function and reads no constant of the module, which together would take a fifth more time.
  */
 function decompressBlock(
-  { view, bytes }: Workspace,
+  { view }: Workspace,
   at: number,
   end: number,
   out: number,
@@ -124,26 +126,29 @@ function decompressBlock(
   out |= 0;
   limit |= 0;
   floor |= 0;
+  const lengthMax = LENGTH_MAX | 0;
   let matchAt = -1;
   while (at < end) {
-    const token = bytes[at]!;
+    const token = view.getUint8(at);
     at = (at + 1) | 0;
     let length = token >> 4;
     // A nibble of 15 is followed by bytes to add, up to and including the first that is not 255.
     if (length === 15) {
-      for (let more = 255; more === 255 && length < LENGTH_MAX; length += more) {
+      for (let more = 255; more === 255 && length < lengthMax; length = (length + more) | 0) {
         if (at === end) throw truncated();
-        more = bytes[at++]!;
+        more = view.getUint8(at++);
       }
     }
-    if (length !== 0) {
-      if (length > ((end - at) | 0)) throw truncated();
-      if (length > ((limit - out) | 0)) return OUT_OF_SPACE;
-      if (length < LONG_COPY_BYTES) copyWords(view, at, out, (out + length) | 0);
-      else bytes.copyWithin(out, at, at + length);
-      at = (at + length) | 0;
-      out = (out + length) | 0;
+    if (length > ((end - at) | 0)) throw truncated();
+    if (length > ((limit - out) | 0)) return OUT_OF_SPACE;
+    // Copying even if there is no literal avoids a branch that the CPU cannot predict.
+    view.setBigInt64(out, view.getBigInt64(at, true), true);
+    for (let done = 8; done < length; done = (done + 16) | 0) {
+      view.setBigInt64((out + done) | 0, view.getBigInt64((at + done) | 0, true), true);
+      view.setBigInt64((out + done + 8) | 0, view.getBigInt64((at + done + 8) | 0, true), true);
     }
+    at = (at + length) | 0;
+    out = (out + length) | 0;
     if (((end - at) | 0) < 2) {
       if (at !== end) throw truncated();
       const isMatchLate =
@@ -153,50 +158,36 @@ function decompressBlock(
     }
     const distance = view.getUint16(at, true);
     at = (at + 2) | 0;
-    length = (token & 15) + MATCH_BYTES_MIN;
-    if (length === 15 + MATCH_BYTES_MIN) {
-      for (let more = 255; more === 255 && length < LENGTH_MAX; length += more) {
+    // A match has at least four bytes.
+    length = (token & 15) + 4;
+    if (length === 15 + 4) {
+      for (let more = 255; more === 255 && length < lengthMax; length = (length + more) | 0) {
         if (at === end) throw truncated();
-        more = bytes[at++]!;
+        more = view.getUint8(at++);
       }
     }
     if (distance === 0 || distance > ((out - floor) | 0))
       throw new Lz4Error("an LZ4 match points to before the first byte");
     if (length > ((limit - out) | 0)) return OUT_OF_SPACE;
-    if (distance >= 4 && length < LONG_COPY_BYTES) copyWords(view, (out - distance) | 0, out, (out + length) | 0);
-    else copyRepeating(bytes, out - distance, out, out + length);
     matchAt = out;
-    out = (out + length) | 0;
+    const matchEnd = (out + length) | 0;
+    let from = (out - distance) | 0;
+    if (distance < 8) {
+      // Repeats the pattern until a multiple of its length covers eight bytes.
+      for (let done = 0; done < 8; done++) view.setUint8(out + done, view.getUint8(from + done));
+      out = (out + 8) | 0;
+      from = (from + (8 % distance)) | 0;
+    }
+    while (out < matchEnd) {
+      view.setBigInt64(out, view.getBigInt64(from, true), true);
+      view.setBigInt64((out + 8) | 0, view.getBigInt64((from + 8) | 0, true), true);
+      from = (from + 16) | 0;
+      out = (out + 16) | 0;
+    }
+    out = matchEnd;
   }
   if (isStrict) throw invalidBlockEnd();
   return out;
-}
-
-/**
- * Copies from `from` to the range from `to` to `end`, and overwrites up to seven bytes after it. If the ranges overlap,
- * they must be at least four bytes apart. The words are integers, because a float could change the bits of a NaN.
- */
-function copyWords(view: DataView, from: number, to: number, end: number): void {
-  do {
-    view.setInt32(to, view.getInt32(from, true), true);
-    view.setInt32((to + 4) | 0, view.getInt32((from + 4) | 0, true), true);
-    from = (from + 8) | 0;
-    to = (to + 8) | 0;
-  } while (to < end);
-}
-
-/** Fills the range from `to` to `end` by repeating the bytes between `from` and `to`. */
-function copyRepeating(bytes: Uint8Array, from: number, to: number, end: number): void {
-  if (end - to < LONG_COPY_BYTES) {
-    while (to < end) bytes[to++] = bytes[from++]!;
-    return;
-  }
-  // Each pass doubles the length of the pattern.
-  while (to < end) {
-    const length = Math.min(to - from, end - to);
-    bytes.copyWithin(to, from, from + length);
-    to += length;
-  }
 }
 
 function verifyChecksum(space: Workspace, start: number, end: number, checksumAt: number): void {

@@ -50,7 +50,10 @@ export function decompressSnappy(bytes: Uint8Array, bytesMax: number, isStrict: 
   const output = Buffer.allocUnsafe(outputBytes);
   let out = 0;
   for (const block of framedBlocks(input)) {
-    output.set(decompressBlock(input, block), out);
+    const decoded = decompressBlock(input, block);
+    output.set(decoded, out);
+    // Frees the library's copy at once, so that the next block reuses its pages.
+    (decoded.buffer as ArrayBuffer).transfer(0);
     out += block.declaredBytes;
   }
   return output;

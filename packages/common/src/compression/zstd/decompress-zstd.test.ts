@@ -51,13 +51,26 @@ it("accepts an output longer than the window, but no match that a streaming deco
   expect(() => decompressZstd(frame(13), 10_000, true)).toThrow("corrupt");
 });
 
-it("rejects a new frame with a block that expands to more than 128 KiB", () => {
+it.each([
+  ["no size", [0, 0x58]],
+  ["its size", [0x80, 0x58, 0x06, 0, 0x02, 0]],
+])("rejects a block that expands to more than 128 KiB in a frame that declares %s", (_, header) => {
   const stored = [0x08, 0, 0, 0x61];
   /** One match of 65,539 + 65,535 bytes at offset 1. */
   const long = [0x4c, 0, 0, 0, 1, 0x54, 0, 2, 52, 0xff, 0xff, 0x04];
   const short = [0x3d, 0, 0, 0, 1, 0x54, 0, 2, 0, 0x04];
-  const frame = Uint8Array.from([...MAGIC, 0, 0x58, ...stored, ...long, ...short]);
-  expect(() => decompressZstd(frame, 200_000, true)).toThrow("corrupt");
+  const frame = Uint8Array.from([...MAGIC, ...header, ...stored, ...long, ...short]);
+  // The skippable frame makes the input long enough for a chunk that holds the whole output.
+  const padded = Buffer.concat([frame, Uint8Array.of(0x50, 0x2a, 0x4d, 0x18, 0, 0, 1, 0), Buffer.alloc(65_536)]);
+  expect(() => decompressZstd(padded, 200_000, true)).toThrow("corrupt");
+});
+
+it.each([true, false])("does not copy a frame with a usual window (strict: %s)", (isStrict) => {
+  const spy = vi.spyOn(zlib, "zstdDecompressSync");
+  onTestFinished(() => spy.mockRestore());
+  const frame = Uint8Array.of(...MAGIC, 0, 0x58, 0x09, 0, 0, 0x61);
+  expect(text(decompressZstd(frame, 10, isStrict))).toBe("a");
+  expect(spy.mock.calls[0]![0]).toBe(frame);
 });
 
 it("rejects an empty compressed block", () => {

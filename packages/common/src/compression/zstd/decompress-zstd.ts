@@ -5,6 +5,8 @@ import { BLOCK_BYTES_MAX, windowDescriptor, type ZstdFrame, zstdFrames } from ".
 
 /** The streaming decoder of libzstd, which Java clients use, rejects frames with a larger window. */
 const WINDOW_BYTES_MAX = 128 * 1024 * 1024;
+/** Covers the default levels of all clients. Only the pages that the output reaches become resident. */
+const USUAL_WINDOW_BYTES_MAX = 4 * 1024 * 1024;
 /** Estimates the output of a short frame that declares no size. Java and librdkafka write such frames. */
 const USUAL_RATIO_MAX = 16;
 
@@ -34,12 +36,15 @@ export function decompressZstd(input: Uint8Array, bytesMax: number, isStrict: bo
     expectedBytes += contentBytes ?? Math.min(contentBytesMax, input.length * USUAL_RATIO_MAX);
   }
   if (declaredBytes > bytesMax) throw tooLarge(bytesMax);
+  // If a frame that declares its size fits into one chunk, libzstd skips the checks that a consumer's streaming decoder
+  // makes on the size of each block and on the window. A chunk of one block is too small for a frame that fails them.
+  if (declaredBytes > 0) expectedBytes = Math.min(expectedBytes, BLOCK_BYTES_MAX - 1);
   const resized = withResizedWindows(input, frames, bytesMax, isStrict);
   return decompressWithZlib(zlib.zstdDecompressSync, resized, { bytesMax, expectedBytes, rejectGarbageAfterEnd: true });
 }
 
 /**
- * Returns a copy of the input in which each frame's window just covers its output.
+ * Returns the input, or a copy in which the windows of some frames just cover their output.
  *
  * libzstd allocates the window that a frame declares, so ten bytes could otherwise take 128 MiB. Only a stored batch
  * gets a larger window than it declares, because earlier releases accepted matches beyond it.
@@ -50,13 +55,16 @@ function withResizedWindows(
   bytesMax: number,
   isStrict: boolean,
 ): Uint8Array {
-  const copy = Buffer.from(input);
-  for (const { windowAt, contentBytesMax } of frames) {
+  let copy: Uint8Array | undefined;
+  for (const { windowAt, windowBytes, contentBytesMax } of frames) {
     if (windowAt === null) continue;
     // A window smaller than a block would also limit the size of the blocks.
     const neededBytes = Math.max(Math.min(contentBytesMax, bytesMax, WINDOW_BYTES_MAX), BLOCK_BYTES_MAX);
-    const descriptor = windowDescriptor(neededBytes);
-    if (descriptor < copy[windowAt]! || !isStrict) copy[windowAt] = descriptor;
+    const isTooLarge = windowBytes > Math.max(neededBytes, USUAL_WINDOW_BYTES_MAX);
+    const isTooSmall = windowBytes < neededBytes && !isStrict;
+    if (!isTooLarge && !isTooSmall) continue;
+    copy ??= Buffer.from(input);
+    copy[windowAt] = windowDescriptor(neededBytes);
   }
-  return copy;
+  return copy ?? input;
 }
