@@ -48,6 +48,14 @@ describe("Recompression", () => {
     expect(calls[0]!.to).toMatchObject(target);
   });
 
+  it.each([undefined, { minTimestamp: 1, maxTimestamp: 1, hasAllKeys: false }])("keeps the summary %o", (summary) => {
+    const { calls, recompression } = rig();
+    const results: unknown[] = [];
+    recompression.run(topic("zstd"), { ...batch(10, "gzip"), summary }, (result) => results.push(result));
+    calls[0]!.done(batch(10, "zstd").bytes);
+    expect(results).toEqual([{ ...batch(10, "zstd"), summary }]);
+  });
+
   it("starts a batch only while the unacknowledged results are within the budget", () => {
     const { calls, recompression } = rig(1500);
     const partition = topic("uncompressed");

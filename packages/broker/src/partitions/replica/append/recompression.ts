@@ -73,7 +73,7 @@ export class Recompression {
       ownBytes = Math.min(this.#limitsOf(partition).maxMessageBytes, this.#budgetBytes, 2 ** 31);
       this.#heldBytes += ownBytes;
       this.#ports.recompressor!.recompress(batch.bytes, target, (bytes) => {
-        entry.batch = bytes === null ? batch : this.#reframe(partition, bytes);
+        entry.batch = bytes === null ? batch : this.#reframe(partition, batch, bytes);
         hold(entry.batch.kind === "framed" ? (bytes?.byteLength ?? 0) : 0);
         this.#drain(partition, waiting);
       });
@@ -82,10 +82,11 @@ export class Recompression {
     return () => hold(0);
   }
 
-  #reframe(partition: Partition, bytes: Uint8Array): FramedBatch | RejectedBatch {
+  /** The records have not changed, so their summary saves the event loop from decompressing the result. */
+  #reframe(partition: Partition, { summary }: FramedBatch, bytes: Uint8Array): FramedBatch | RejectedBatch {
     const { maxMessageBytes: bytesMax, segmentBytes: segmentBytesMax } = this.#limitsOf(partition);
     const { logAppendTime } = partition.config;
-    return frameProducedBatch(bytes, { bytesMax, segmentBytesMax, zstd: true, logAppendTime });
+    return frameProducedBatch(bytes, { bytesMax, segmentBytesMax, zstd: true, logAppendTime, summary });
   }
 
   #drain(partition: Partition, waiting: Waiting[]): void {
