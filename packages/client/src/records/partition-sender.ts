@@ -10,7 +10,7 @@ import { BatchWrite, isTooLarge, type ProducerId, type WriteTarget } from "./wri
 export interface SenderContext {
   readonly cluster: Cluster;
   readonly buffer: SendBuffer;
-  encoder(): Promise<BatchEncoder>;
+  readonly encoder: BatchEncoder;
   /** Returns a producer id other than `used`, without retries. */
   producerId(used: ProducerId | null): Promise<ProducerId>;
   /** Called after each retriable failure. */
@@ -38,7 +38,6 @@ export class PartitionSender implements RecordHolder {
   readonly #context: SenderContext;
   readonly #target: WriteTarget;
   #isSending = false;
-  #encoder: BatchEncoder | null = null;
   #producer: ProducerId | null = null;
   /** Null if the next sequence number is unknown, so that the next batch needs another producer id. */
   #sequence: number | null = null;
@@ -130,14 +129,13 @@ export class PartitionSender implements RecordHolder {
   }
 
   async #startSequence(): Promise<void> {
-    this.#encoder ??= await this.#context.encoder();
     this.#producer = await this.#context.producerId(this.#producer);
     this.#sequence = 0;
   }
 
   #encode(entries: readonly BufferedRecord[]): BatchWrite {
     const records = entries.map(({ record }) => record);
-    const encoded = this.#encoder!({ records, ...this.#producer!, baseSequence: this.#sequence! });
+    const encoded = this.#context.encoder({ records, ...this.#producer!, baseSequence: this.#sequence! });
     return new BatchWrite(this.#context.cluster, this.#target, encoded);
   }
 

@@ -56,7 +56,7 @@ function canShareBatch({ timestamp }: ProducedRecord): boolean {
 }
 
 /** Returns an encoder for the batches of {@link takeBatch}. */
-export async function batchEncoder(codec: CompressionCodec, level = codec === "gzip" ? -1 : 3): Promise<BatchEncoder> {
+export function batchEncoder(codec: CompressionCodec, level = codec === "gzip" ? -1 : 3): BatchEncoder {
   const compress = compressorFor({ codec, level });
   const compression = codec !== "none" && {
     codec,
@@ -71,7 +71,7 @@ export async function batchEncoder(codec: CompressionCodec, level = codec === "g
 }
 
 /** Yields the encoders to try, in order, until a record fits the topic's size limit. */
-export async function* fallbackEncoders(preferred: BatchEncoder, record: ProducedRecord): AsyncGenerator<BatchEncoder> {
+export function* fallbackEncoders(preferred: BatchEncoder, record: ProducedRecord): Generator<BatchEncoder> {
   if (sizeOf(record) <= REQUEST_BYTES_USUAL_MAX) yield preferred;
   for (const [codec, level] of FALLBACKS) yield batchEncoder(codec, level);
 }

@@ -75,7 +75,7 @@ export class Producer {
     const { topic, compression, compressesOversized = false } = options;
     const partitions = await findPartitions(cluster, topic, true);
     const producer = await withRetries(() => requestProducerId(cluster));
-    const encoder = await batchEncoder(compression);
+    const encoder = batchEncoder(compression);
     return new Producer(cluster, { partitions, producer, encoder, compressesOversized });
   }
 
@@ -185,7 +185,7 @@ export class Producer {
     const batch = { records, ...producer, baseSequence: queue.sequence };
     if (!compressesOversized || records.length > 1) return writeBatch(this.#cluster, queue, encoder(batch));
     let rejection: unknown;
-    for await (const each of fallbackEncoders(encoder, records[0]!)) {
+    for (const each of fallbackEncoders(encoder, records[0]!)) {
       try {
         return await writeBatch(this.#cluster, queue, each(batch));
       } catch (error) {

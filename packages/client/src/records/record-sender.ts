@@ -65,7 +65,7 @@ export class RecordSender {
     this.#context = {
       cluster,
       buffer: new SendBuffer(topic, bufferBytes, deadlineMs),
-      encoder: () => batchEncoder(compression),
+      encoder: batchEncoder(compression),
       producerId: (used) => this.#producerId(used),
       // The topic may have been deleted, or the partition may have lost its leader.
       onFailure: () => this.#refreshLayout(SUSPECT_AGE_MS_MAX),
