@@ -296,6 +296,7 @@ function assemble(
     "log.dirs": logDirOf(values),
     "log.cleaner.dedupe.buffer.size": String(values["log.cleaner.dedupe.buffer.size"]),
     "remote.fetch.cache.bytes": String(values["remote.fetch.cache.bytes"]),
+    "num.network.threads": String(values["num.network.threads"]),
     "controller.quorum.voters": initialVoters.map((each) => `${each.nodeId}@${formatAddress(each)}`).join(","),
     "advertised.listeners": listeners.clientListeners
       .map(({ name, advertised }) => `${name}://${formatAddress(advertised)}`)
@@ -469,8 +470,8 @@ function withMemoryDefaults(
   values: NodeConfigValues,
   settings: ReadonlyMap<NodeConfigName, Setting>,
   { queuedBytes, remoteCacheBytes, dedupeBytes, networkThreadsMax }: MemoryShares,
-): NodeConfigValues {
-  const threads = settings.has("num.network.threads") ? values["num.network.threads"] : threadsForCores(values);
+): NodeConfigValues & { readonly "num.network.threads": number } {
+  const threads = values["num.network.threads"] ?? threadsForCores(values);
   return {
     ...values,
     "num.network.threads": Math.min(threads, networkThreadsMax),

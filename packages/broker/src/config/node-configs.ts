@@ -371,7 +371,7 @@ const NODE = {
     }),
   ),
   "num.network.threads": intConfig({
-    default: 3,
+    default: null,
     min: 0,
     doc:
       "The maximum number of threads that serve client connections. With 0, the event loop serves them. If it is not " +
