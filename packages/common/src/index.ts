@@ -20,6 +20,7 @@ export {
   type Voter,
 } from "./endpoint.ts";
 export { existingDirectory } from "./existing-directory.ts";
+export { JobThread, type ThreadMessage, withCopiedBatch } from "./job-thread.ts";
 export { LOG_LEVELS, type LogLevel, type LogSink } from "./log-sink.ts";
 export { nodeClock } from "./node-clock.ts";
 export { assumeUtc, parseTime } from "./parse-time.ts";
@@ -40,4 +41,3 @@ export { ServerError, type ServerErrorCode, systemErrorCode } from "./server-err
 export { escapeLine, escapeLines, shellWord, visible } from "./terminal-text.ts";
 export * from "./text/index.ts";
 export { UsageError } from "./usage-error.ts";
-export { type ThreadMessage, WorkerPool, withCopiedBatch } from "./worker-pool.ts";

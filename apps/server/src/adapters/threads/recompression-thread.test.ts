@@ -18,7 +18,7 @@ const CODECS = ["zstd", "gzip", "snappy", "lz4", "none"] as const;
 
 afterEach(async () => {
   await Promise.all(threads.splice(0).map((thread) => thread.terminate()));
-  // The pool reports each terminated thread, so clear the warnings last.
+  // Each terminated thread is reported, so clear the warnings last.
   warnings.length = 0;
 });
 

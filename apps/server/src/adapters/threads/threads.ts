@@ -8,7 +8,7 @@ import type {
   Logger,
   RecordsReader,
 } from "@chronik/broker";
-import { WorkerPool, withCopiedBatch } from "@chronik/common";
+import { JobThread, withCopiedBatch } from "@chronik/common";
 import type { RecordsReport } from "@chronik/kafka-protocol";
 import { immediately, type JobGate } from "./job-gate.ts";
 import { checkRecords, type RecompressionJob, type RecordsJob, recompress } from "./jobs.ts";
@@ -40,11 +40,10 @@ export function recordsThreads(
   { logger, start, gate = immediately }: ThreadsOptions,
   decompressedBytesMax: number,
 ): Closable<RecordsReader> {
-  const pool = (jobsPerThreadMax: number) =>
-    new WorkerPool<RecordsJob, RecordsReport>({
+  const thread = (jobsMax: number) =>
+    new JobThread<RecordsJob, RecordsReport>({
       start: start ?? (() => new Worker(new URL("./records-worker.js", import.meta.url))),
-      threadsMax: 1,
-      jobsPerThreadMax,
+      jobsMax,
       idleMsMax: IDLE_MS_MAX,
       replacesFailed: false,
       encode: withCopiedBatch,
@@ -53,8 +52,8 @@ export function recordsThreads(
       },
       fallback: (job, done) => done(checkRecords(job)),
     });
-  const ordinary = pool(ORDINARY_JOBS_MAX);
-  const huge = pool(1);
+  const ordinary = thread(ORDINARY_JOBS_MAX);
+  const huge = thread(1);
   return {
     read(batch, header, rules, done) {
       const job = { batch, header, rules, bytesMax: ORDINARY_RECORDS_BYTES_MAX };
@@ -75,10 +74,9 @@ export function recompressionThread({
   start,
   gate = immediately,
 }: ThreadsOptions): Closable<BatchRecompressor> {
-  const pool = new WorkerPool<RecompressionJob, Uint8Array | null>({
+  const thread = new JobThread<RecompressionJob, Uint8Array | null>({
     start: start ?? (() => new Worker(new URL("./recompression-worker.js", import.meta.url))),
-    threadsMax: 1,
-    jobsPerThreadMax: Number.POSITIVE_INFINITY,
+    jobsMax: Number.POSITIVE_INFINITY,
     replacesFailed: false,
     encode: withCopiedBatch,
     onError: ({ message: error }) => {
@@ -92,17 +90,16 @@ export function recompressionThread({
     },
   });
   return {
-    recompress: (batch, to, done) => gate((finish) => pool.run({ batch, to }, finish), done),
-    close: () => pool.close(),
+    recompress: (batch, to, done) => gate((finish) => thread.run({ batch, to }, finish), done),
+    close: () => thread.close(),
   };
 }
 
 /** Compacts large batches. */
 export function compactionThread({ logger, start, gate = immediately }: ThreadsOptions): Closable<BatchJobRunner> {
-  const pool = new WorkerPool<BatchJob, BatchJobResult>({
+  const thread = new JobThread<BatchJob, BatchJobResult>({
     start: start ?? (() => new Worker(new URL("./compaction-worker.js", import.meta.url))),
-    threadsMax: 1,
-    jobsPerThreadMax: 1,
+    jobsMax: 1,
     replacesFailed: true,
     encode: withCopiedBatch,
     onError: ({ message: error }) =>
@@ -110,5 +107,5 @@ export function compactionThread({ logger, start, gate = immediately }: ThreadsO
     // The batch itself may have exhausted the thread's memory, so it is left uncompacted.
     fallback: (_job, done) => done({ keyCount: 0, readable: false, cleaned: "same" }),
   });
-  return { run: (job, done) => gate((finish) => pool.run(job, finish), done), close: () => pool.close() };
+  return { run: (job, done) => gate((finish) => thread.run(job, finish), done), close: () => thread.close() };
 }
