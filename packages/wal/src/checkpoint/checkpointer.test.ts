@@ -4,6 +4,7 @@ import { SMALL, WAL_DIRECTORY } from "../../test/wal-rig.ts";
 import { readFile } from "../file-io.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 import type { SimDisk } from "../testing/sim-disk.ts";
+import { asciiText } from "../text.ts";
 
 /** Wraps the disk so that `later` controls when syncs of log files and directories complete. */
 function slowLogs(disk: SimDisk, later: (ended: () => void) => void): Disk {
@@ -63,6 +64,23 @@ describe("checkpoints", () => {
       fixture.cutPower(seed);
       expect(readFile(fixture.disk, path)).toEqual(written);
     }
+  });
+
+  test("keep leader-epoch-checkpoint current without a sync of the directory", () => {
+    const fixture = new WalFixture();
+    const log = fixture.create();
+    fixture.append(log, {});
+    fixture.checkpoint();
+    const epochs = () => asciiText(readFile(fixture.disk, fixture.file("leader-epoch-checkpoint")));
+    const syncFolder = vi.spyOn(fixture.disk, "syncFolder");
+    fixture.append(log, { leaderEpoch: 3 });
+    fixture.checkpoint();
+    expect(epochs()).toBe("0\n2\n0 0\n3 1\n");
+    expect(syncFolder.mock.calls.map(([path]) => path)).not.toContain(`${WAL_DIRECTORY}/topic-0`);
+    log.truncateTo(1, fixture.outcomes.done("truncation"));
+    fixture.settle();
+    fixture.checkpoint();
+    expect(epochs()).toBe("0\n1\n0 0\n");
   });
 
   test("start periodically, but only if something changed", () => {

@@ -1,5 +1,5 @@
 import { assert, isShortage } from "../errors.ts";
-import { writeFile } from "../file-io.ts";
+import { withFile, writeFile } from "../file-io.ts";
 import { completeAll } from "../input/callbacks.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { JournaledLog } from "../log/journaled-log.ts";
@@ -205,10 +205,10 @@ export class Checkpointer {
     const { snapshot = null } = entries.get(record) ?? {};
     if (snapshot) steps.push((step) => this.#writeSnapshot(record, snapshot, ended(step)));
     if (record.entry === null) steps.push((step) => this.#writeMetadata(log, ended(step)));
-    steps.push((step) => this.#writeEpochs(record, ended(step)));
     steps.push((step) => this.#syncDirectoryOf(log, ended(step)));
     try {
       store.storeIndexes();
+      this.#writeEpochs(record);
     } catch (error) {
       ended(() => {})(error as Error);
     }
@@ -245,31 +245,35 @@ export class Checkpointer {
    * are the same, and until this checkpoint is durable, recovery creates the log again.
    */
   #writeMetadata(log: JournaledLog, done: Done): void {
-    const bytes = partitionMetadata(log.topicId);
-    this.#writeIn(log, PARTITION_METADATA, (path, ended) => overwriteFile(this.#init.disk, path, bytes, ended), done);
+    if (log.deleted || log.offline) return done(null);
+    const path = `${log.home.directory}/${PARTITION_METADATA}`;
+    overwriteFile(this.#init.disk, path, partitionMetadata(log.topicId), (error) => {
+      if (log.store) log.store.directoryDirty = true;
+      // A full disk and a concurrently deleted log are not errors here.
+      done(error !== null && (isShortage(error) || log.deleted) ? null : error);
+    });
   }
 
-  /** Recovery takes the epochs from the checkpoint. */
-  #writeEpochs(record: LogRecord, done: Done): void {
+  /**
+   * The file is only for Kafka's tools, since recovery takes the epochs from the checkpoint. Like an index, it is never
+   * synced, which would triple the syncs of a log that has a new leader. On a full disk, it keeps its older contents.
+   */
+  #writeEpochs(record: LogRecord): void {
     const { log } = record;
     const bytes = leaderEpochCheckpoint(log.epochs());
     const text = asciiText(bytes);
-    if (text === record.epochsWritten) return done(null);
-    const replace = (to: string, ended: Done): void =>
-      replaceFile(this.#init.disk, { through: `${to}.tmp`, to, ready: false }, bytes, ended);
-    this.#writeIn(log, LEADER_EPOCH_CHECKPOINT, replace, (error) => {
-      if (error === null) record.epochsWritten = text;
-      done(error);
-    });
-  }
-
-  /** A full disk (tools then see older contents) and a concurrently deleted log are not errors here. */
-  #writeIn(log: JournaledLog, name: string, write: (path: string, ended: Done) => void, done: Done): void {
-    if (log.deleted || log.offline) return done(null);
-    write(`${log.home.directory}/${name}`, (error) => {
-      if (log.store) log.store.directoryDirty = true;
-      done(error !== null && (isShortage(error) || log.deleted) ? null : error);
-    });
+    if (text === record.epochsWritten || log.deleted || log.offline) return;
+    const { disk } = this.#init;
+    const path = `${log.home.directory}/${LEADER_EPOCH_CHECKPOINT}`;
+    try {
+      withFile(disk, path, disk.exists(path) ? "open" : "create", (file) => {
+        file.write([bytes], 0);
+        if (file.size() > bytes.length) file.truncate(bytes.length);
+      });
+      record.epochsWritten = text;
+    } catch (error) {
+      if (!isShortage(error)) throw error;
+    }
   }
 
   #write(

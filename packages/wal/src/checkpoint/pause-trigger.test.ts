@@ -36,10 +36,17 @@ test("leaves fewer changed logs to the periodic checkpoint", () => {
   expect([appendAndWait(MANY_LOGS - 1, 59_000), appendAndWait(0, 2000)]).toEqual([0, 1]);
 });
 
-test("adds at most one checkpoint per interval under bursts", () => {
+test("checkpoints a second burst soon after the first", () => {
   const { appendAndWait } = withManyLogs();
-  for (let burst = 0; burst < 11; burst++) expect(appendAndWait(MANY_LOGS, 5000)).toBe(1);
-  // The periodic checkpoint, and one for the first pause after the interval.
-  for (let burst = 0; burst < 10; burst++) appendAndWait(MANY_LOGS, 5000);
-  expect(appendAndWait(0, 0)).toBe(3);
+  expect([appendAndWait(MANY_LOGS, 5000), appendAndWait(MANY_LOGS, 7000)]).toEqual([1, 2]);
+});
+
+test("adds no checkpoints under regular bursts, and reacts quickly again after an idle interval", () => {
+  const { appendAndWait } = withManyLogs();
+  const burstsOfOneInterval = (): number => Array.from({ length: 6 }, () => appendAndWait(MANY_LOGS, 10_000)).at(-1)!;
+  const first = burstsOfOneInterval();
+  // Only the periodic checkpoints.
+  expect([burstsOfOneInterval(), burstsOfOneInterval()]).toEqual([first + 1, first + 2]);
+  const rested = appendAndWait(0, 125_000);
+  expect(appendAndWait(MANY_LOGS, 4000)).toBe(rested + 1);
 });
