@@ -1,9 +1,10 @@
+import { crc32cConcat } from "@chronik/crc32c";
 import { WalError } from "../errors.ts";
 import { requireArray, requireBytes } from "../input/values.ts";
 import type { BatchFrame, BatchFraming } from "../ports.ts";
 import type { LogBatch } from "./types.ts";
 
-/** Batches validated against the end of a log: their headers and their bytes, in order. */
+/** Batches validated against the end of a log: their headers and their bytes, in order. No batch is split. */
 export interface CheckedBatches {
   readonly frames: readonly BatchFrame[];
   readonly buffers: readonly Uint8Array[];
@@ -15,10 +16,22 @@ export interface CheckedBatches {
  */
 const LARGE_BATCH_BYTES = 4 * 1024;
 
-/** Returns the CRC-32C of a single large valid batch, or undefined for any other input. */
+/** Returns the CRC-32C of valid batches without reading their records, or undefined if they are small on average. */
 export function knownChecksum(framing: BatchFraming, { frames, buffers }: CheckedBatches): number | undefined {
-  if (frames.length > 1 || frames[0]!.sizeBytes < LARGE_BATCH_BYTES) return undefined;
-  return framing.checksum?.(buffers[0]!);
+  let totalBytes = 0;
+  for (const { sizeBytes } of frames) totalBytes += sizeBytes;
+  if (framing.checksum === undefined || totalBytes < frames.length * LARGE_BATCH_BYTES) return undefined;
+  let checksum = 0;
+  let index = 0;
+  for (const bytes of buffers) {
+    for (let position = 0; position < bytes.length;) {
+      const { sizeBytes } = frames[index++]!;
+      const batch = sizeBytes === bytes.length ? bytes : bytes.subarray(position, position + sizeBytes);
+      checksum = crc32cConcat(checksum, framing.checksum(batch), sizeBytes);
+      position += sizeBytes;
+    }
+  }
+  return checksum;
 }
 
 /** A log's end offset and last leader epoch. */
