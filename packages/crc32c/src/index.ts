@@ -1,3 +1,4 @@
+import { type Crc32c, createFolding } from "./folding.ts";
 import { crc32cSlicing } from "./slicing.ts";
 
 export { crc32cConcat } from "./concat.ts";
@@ -15,6 +16,11 @@ const zlib = (globalThis as Runtime).process?.getBuiltinModule?.("node:zlib");
 /** Bun 1.5, Deno 2.9 and browsers have no `zlib.crc32c`. */
 const checksum = zlib?.crc32c ?? crc32cSlicing;
 
+/** Input size at which folding outweighs the cost of its copies. */
+const FOLDING_BYTES_MIN = 6 * 1024;
+/** Created at the first long input, so that it does not delay the startup. */
+let checksumLong: Crc32c | undefined;
+
 /**
  * Returns the CRC-32C (Castagnoli; RFC 3720, appendix B.4) of `bytes`.
  *
@@ -24,5 +30,16 @@ const checksum = zlib?.crc32c ?? crc32cSlicing;
  * @returns An unsigned 32-bit integer.
  */
 export function crc32c(bytes: Uint8Array, seed = 0): number {
-  return checksum(bytes, seed >>> 0);
+  if (bytes.length < FOLDING_BYTES_MIN) return checksum(bytes, seed >>> 0);
+  checksumLong ??= foldingIfAvailable();
+  return checksumLong(bytes, seed >>> 0);
+}
+
+function foldingIfAvailable(): Crc32c {
+  try {
+    return createFolding(checksum);
+  } catch {
+    // WebAssembly is missing under `--jitless`, and its memory does not fit every `ulimit -v`.
+    return checksum;
+  }
 }
