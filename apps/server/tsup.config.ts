@@ -22,6 +22,7 @@ export default defineConfig({
     "client-commands": "../../packages/cli/src/client-commands.ts",
     index: "src/index.ts",
     "network-worker": "src/adapters/network/network-worker.ts",
+    "peer-worker": "src/adapters/peers/peer-worker.ts",
     "records-worker": "src/adapters/threads/records-worker.ts",
     "recompression-worker": "src/adapters/threads/recompression-worker.ts",
     "compaction-worker": "src/adapters/threads/compaction-worker.ts",

@@ -5,8 +5,14 @@ import { nodeClock } from "@chronik/common";
 import { type Holder, issue } from "@chronik/credentials/testing";
 import { openListenerGuard, openPeerSecurity } from "@chronik/security";
 import { TcpPeerNetwork } from "@chronik/transport-tcp";
+import { BufferPool } from "@chronik/wal/internal";
 import { afterEach, expect, test, vi } from "vitest";
+import { ThreadSockets } from "../src/adapters/peers/thread-sockets.ts";
+import { VerifiedBatches } from "../src/adapters/peers/verified-batches.ts";
 import { loadConfig } from "../src/config/load.ts";
+import { startFromSource } from "./source-worker.ts";
+
+const startWorker = await startFromSource(new URL("../src/adapters/peers/peer-worker.ts", import.meta.url));
 
 const trustedCa = issue({ subject: ["CN=authority"], isAuthority: true });
 const untrustedCa = issue({ subject: ["CN=elsewhere"], isAuthority: true });
@@ -25,6 +31,7 @@ interface Given {
   readonly trusts?: Holder;
   readonly superUsers?: string;
   readonly isAlone?: boolean;
+  readonly hasThreads?: boolean;
   readonly more?: readonly string[];
 }
 
@@ -60,13 +67,21 @@ async function start(nodeId: number, given: Given) {
           tls?.close(),
     ),
   );
-  const { sockets, close } = await openPeerSecurity({
+  const security = await openPeerSecurity({
     config,
     guards,
     clusterId: "orders",
     logger,
     isAlone: () => given.isAlone ?? false,
   });
+  const followers: Parameters<typeof security.follow>[0][] = [];
+  const follow: typeof security.follow = (follower) => {
+    followers.push(follower);
+    security.follow(follower);
+  };
+  const memory = { buffers: new BufferPool(), verified: new VerifiedBatches(), freeBufferBytes: 0 };
+  const threads = new ThreadSockets({ security: { follow }, ...memory, logger, start: startWorker });
+  const sockets = given.hasThreads ? threads : security.sockets;
   const network = new TcpPeerNetwork({
     clusterId: "orders",
     nodeId,
@@ -76,10 +91,11 @@ async function start(nodeId: number, given: Given) {
     ...(sockets && { sockets }),
   });
   closing.push(
-    () => close?.(),
+    () => security.close?.(),
+    () => threads.close(),
     () => network.close(),
   );
-  return { network, guards, lines, port: (await network.listen()).port };
+  return { network, guards, lines, security, followers, port: (await network.listen()).port };
 }
 
 /** Node 1 connects to node 2, which has a node certificate. */
@@ -123,6 +139,28 @@ test("a certificate from an untrusted CA is rejected", async () => {
   const foreign = issue({ subject: ["CN=node"], issuer: untrustedCa });
   const [, b] = await dial({ holder: foreign }, { holder: node });
   await logged(b.lines, /refused a connection from .*its certificate is not trusted/);
+});
+
+test("peer threads reject what the event loop rejects, until they get other credentials", async () => {
+  const foreign = issue({ subject: ["CN=node"], issuer: untrustedCa });
+  const strict = { holder: node, superUsers: "User:CN=node", hasThreads: true };
+  const [, first] = await dial({ holder: foreign, hasThreads: true }, strict);
+  await logged(first.lines, /refused a connection from .*its certificate is not trusted/);
+
+  const [a, b] = await dial({ holder: client, hasThreads: true }, strict);
+  await logged(b.lines, /refused a connection from .*User:CN=client is not in super.users/);
+  await logged(a.lines, /it does not trust this node's certificate/);
+  (await start(1, { holder: node })).security.follow(a.followers[0]!);
+  await logged(a.lines, /connected to node 2/);
+});
+
+test("the credentials of the nodes are reported again after a listener has reloaded its stores", async () => {
+  const { security, guards } = await start(1, { holder: node, more: clientListener(untrustedCa) });
+  const follower = vi.fn();
+  security.follow(follower);
+  follower.mockClear();
+  await guards[0]!.tls!.reload(guards[0]!.listener.security.settings);
+  expect(follower).toHaveBeenCalledOnce();
 });
 
 const NODES = "chronik.cluster.node.principals";

@@ -7,6 +7,7 @@ export { type ListenerGuard, openListenerGuard } from "./listener-guard.ts";
 // Settings
 export { type ListenerSecurity, listenerSecurity } from "./listener-security.ts";
 // Connections between nodes
+export { type PeerCredentials, secureOptionsOf } from "./peers/peer-credentials.ts";
 export { openPeerSecurity, type PeerSecurity, privateSockets } from "./peers/peer-security.ts";
 export { unprotectedPeerPortWarning } from "./peers/unprotected-peer-port.ts";
 export { checkPrefixedSettings, hasKnownPrefix, type NamedListener } from "./prefixed-settings.ts";

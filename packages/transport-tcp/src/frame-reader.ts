@@ -6,7 +6,8 @@
  * - A frame that spans chunks gets its own buffer, allocated after its length has been checked against the limit.
  * - Neither is written to again, so the receiver owns the views. A view retains its whole chunk (one socket read, at
  *   most 64 KiB), so a receiver should copy a small one that it keeps for long.
- * - With {@link FrameReader.buffers}, a large frame gets a buffer from the pool, which the receiver may release.
+ * - With {@link FrameReader.buffers}, a large frame gets a buffer from the pool, which the receiver may release. If its
+ *   chunk is from the pool, it borrows that instead.
  * - Nothing is delivered after a violation or {@link FrameReader.stop}.
  */
 import type { BufferOwner, Buffers } from "@chronik/wal";
@@ -114,8 +115,13 @@ export class FrameReader {
       this.#deliver(chunk, offset);
       return byteCount;
     }
-    this.#owner = pool?.owner();
-    this.#body = this.#owner?.allocate(byteCount) ?? Buffer.allocUnsafe(byteCount);
+    const owner = pool?.owner();
+    if (chunk.byteLength - offset >= byteCount && owner?.borrow(chunk) === true) {
+      this.#deliver(chunk, offset, () => owner.release());
+      return byteCount;
+    }
+    this.#owner = owner;
+    this.#body = owner?.allocate(byteCount) ?? Buffer.allocUnsafe(byteCount);
     this.#bodyFilled = 0;
     return 0;
   }

@@ -73,6 +73,12 @@ export function finishFrame(type: number, writer: Writer, payload: readonly Uint
   return { chunks, byteCount, representable };
 }
 
+/** Returns the payload of a whole frame, or null unless that is a replication message. Does not check the header. */
+export function replicationPayloadOf(frame: Uint8Array): Uint8Array | null {
+  if (frame[4] !== FRAME_TYPE.replication) return null;
+  return frame.subarray(PREAMBLE_BYTES + ((frame[5]! << 16) | (frame[6]! << 8) | frame[7]!));
+}
+
 /** A keepalive frame without header or payload. */
 export const PING: Frame = finishFrame(FRAME_TYPE.ping, beginFrame());
 

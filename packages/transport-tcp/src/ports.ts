@@ -87,8 +87,8 @@ export interface StreamHandlers {
   /** Delivers at least one byte, in any pieces. The receiver owns the bytes; the stream never overwrites them. */
   data(bytes: Uint8Array): void;
   /**
-   * Like {@link data}, for bytes that are overwritten after the call. A stream may use it to avoid a copy. Present only
-   * with `TcpPeerNetworkOptions.buffers`.
+   * Like {@link data}, for bytes that are overwritten after the call, unless the receiver borrows them from the pool. A
+   * stream may use it to avoid a copy. Present only with `TcpPeerNetworkOptions.buffers`.
    */
   transientData?(bytes: Uint8Array): void;
   /**

@@ -161,6 +161,8 @@ export interface VerifyingReader {
     done: (result: VerifiedRead | null) => void,
     owner?: BufferOwner,
   ): boolean;
+  /** Whether another thread has verified exactly these replicated batches, so that a follower need not. Optional. */
+  hasVerified?(batches: Uint8Array): boolean;
 }
 
 /** Defines the batch format of the logs. */

@@ -265,7 +265,8 @@ export class Assembly {
     const isAlone = () => isOnlyNode(config, this.machine.diskOf(directory));
     const guards = [...listeners.guards, ...(this.#registry?.guards ?? [])];
     const onConnection = () => this.#reportPeers();
-    const network = await startPeerNetwork(membership, { ...toBroker, buffers, guards, isAlone, onConnection });
+    const toPeers = { buffers, guards, isAlone, onConnection, threads: networkThreads };
+    const network = await startPeerNetwork(membership, { ...toBroker, ...toPeers });
     this.#network = network;
     const journal = this.#journal;
     const requireHeld = (): void => {

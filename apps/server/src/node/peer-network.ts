@@ -1,9 +1,11 @@
 import type { BrokerNode, Logger } from "@chronik/broker";
 import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { isWildcard } from "@chronik/common";
-import { type ListenerGuard, openPeerSecurity, type PeerSecurity } from "@chronik/security";
-import { type LogRecord, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
+import { type ListenerGuard, openPeerSecurity } from "@chronik/security";
+import { type LogRecord, type Sockets, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
 import type { Buffers } from "@chronik/wal";
+import type { NetworkThreads } from "../adapters/network/network-threads.ts";
+import { ThreadSockets } from "../adapters/peers/thread-sockets.ts";
 import { listenError } from "../adapters/tcp-servers.ts";
 import { authenticatesPeers, needsPeerAuthentication } from "../config/client-protection.ts";
 import type { NodeConfig } from "../config/node-config.ts";
@@ -31,23 +33,36 @@ export interface PeerNetworkOptions {
   readonly privateNetwork?: PrivateNetwork | undefined;
 }
 
+interface StartOptions extends PeerNetworkOptions {
+  readonly buffers: Buffers;
+  readonly guards: readonly ListenerGuard[];
+  readonly isAlone: () => boolean;
+  readonly threads: Pick<NetworkThreads, "servesPeers" | "verified">;
+}
+
 /**
  * Creates the peer network for the given lifetime. Does not listen or connect yet.
  *
  * @throws ServerError if the security settings are invalid.
  */
-export async function startPeerNetwork(
-  lifetime: AsyncDisposableStack,
-  options: PeerNetworkOptions & { readonly guards: readonly ListenerGuard[]; readonly isAlone: () => boolean },
-): Promise<TcpPeerNetwork> {
-  const { config, guards, clusterId, logger, isAlone, privateNetwork } = options;
-  const isSecure = authenticatesPeers(config) || needsPeerAuthentication(config, config.raftListener.host);
-  const security: PeerSecurity =
-    privateNetwork === undefined
-      ? await openPeerSecurity({ config, guards, clusterId, logger, isAlone })
-      : { sockets: privateNetwork.sockets(isSecure) };
+export async function startPeerNetwork(lifetime: AsyncDisposableStack, options: StartOptions): Promise<TcpPeerNetwork> {
+  const sockets = await openSockets(lifetime, options);
+  return lifetime.adopt(createPeerNetwork(options, sockets), (network) => network.close());
+}
+
+/** Returns undefined for plaintext on the event loop. */
+async function openSockets(lifetime: AsyncDisposableStack, options: StartOptions): Promise<Sockets | undefined> {
+  const { config, guards, clusterId, logger, isAlone, privateNetwork, buffers, threads } = options;
+  if (privateNetwork !== undefined)
+    return privateNetwork.sockets(
+      authenticatesPeers(config) || needsPeerAuthentication(config, config.raftListener.host),
+    );
+  const security = await openPeerSecurity({ config, guards, clusterId, logger, isAlone });
   lifetime.defer(() => security.close?.());
-  return lifetime.adopt(createPeerNetwork(options, security.sockets), (network) => network.close());
+  if (!threads.servesPeers) return security.sockets;
+  const freeBufferBytes = config.memory.freeBufferBytes / 2;
+  const sockets = new ThreadSockets({ security, buffers, verified: threads.verified, freeBufferBytes, logger });
+  return lifetime.adopt(sockets, () => sockets.close());
 }
 
 export function createPeerNetwork(

@@ -1,19 +1,15 @@
 import type { Logger } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import { allowsUsage, certificatesIn } from "@chronik/credentials";
-import type { PeerCertificates } from "@chronik/transport-tcp";
 import type { ListenerGuard } from "../listener-guard.ts";
 import type { HandshakeRules } from "../tls/client-handshakes.ts";
 import { ListenerTls } from "../tls/listener-tls.ts";
-import {
-  NODE_PRINCIPALS,
-  type NodePolicy,
-  type NodePrincipalSettings,
-  nodeRejectionReason,
-  principalOf,
-  resolveNodePolicy,
-} from "./node-principals.ts";
+import { NODE_PRINCIPALS, type NodePolicy, type NodePrincipalSettings, resolveNodePolicy } from "./node-principals.ts";
 import { controllerListenerName, type PeerConfig } from "./peer-config.ts";
+import type { NodeCertificates } from "./peer-credentials.ts";
+
+/** Calls back with the certificates in effect: now, and whenever they change. */
+export type FollowCertificates = (follower: (certificates: NodeCertificates) => void) => void;
 
 const TRUSTSTORE = ["ssl.truststore.location", "ssl.truststore.certificates"] as const;
 const NO_CA =
@@ -30,7 +26,7 @@ export async function openPeerCertificates(
   config: PeerConfig,
   guards: readonly ListenerGuard[],
   logger: Logger,
-): Promise<{ readonly certificates: PeerCertificates; readonly close: () => void } | { readonly problem: string }> {
+): Promise<{ readonly follow: FollowCertificates; readonly close: () => void } | { readonly problem: string }> {
   const { raftSecurity: security } = config;
   const { settings } = security;
   const listener = controllerListenerName(config);
@@ -65,12 +61,17 @@ export async function openPeerCertificates(
       return reloading === tls ? keyUsageProblem(rules) : undefined;
     });
   }
-  const certificates: PeerCertificates = {
-    context: () => tls.rules.context,
-    checksHost: settings.get("ssl.endpoint.identification.algorithm") !== "",
-    judge: ({ raw }) => nodeRejectionReason(currentPolicy(), principalOf(raw, tls.rules)),
+  const checksHost = settings.get("ssl.endpoint.identification.algorithm") !== "";
+  const follow: FollowCertificates = (follower) => {
+    const report = (): void => {
+      // Nodes do not resume sessions.
+      const rules = { ...tls.portableRules, context: tls.rules.context };
+      follower({ rules, policy: currentPolicy(), checksHost });
+    };
+    // The policy also depends on the truststores of the client listeners.
+    for (const each of [tls, ...clients.map(([, client]) => client)]) each.follow(report);
   };
-  return { certificates, close: () => tls.close() };
+  return { follow, close: () => tls.close() };
 }
 
 /** A node presents its certificate both when it accepts a connection and when it opens one. */

@@ -1,16 +1,11 @@
 import { randomBytes } from "node:crypto";
 import type { Logger } from "@chronik/broker";
 import { isLoopback, ServerError } from "@chronik/common";
-import {
-  type ClusterKey,
-  clusterKey,
-  type PeerCertificates,
-  type Sockets,
-  secureSockets,
-} from "@chronik/transport-tcp";
+import { type ClusterKey, clusterKey, type Sockets, secureSockets } from "@chronik/transport-tcp";
 import type { ListenerGuard } from "../listener-guard.ts";
-import { openPeerCertificates } from "./peer-certificates.ts";
+import { type FollowCertificates, openPeerCertificates } from "./peer-certificates.ts";
 import { controllerListenerName, type PeerConfig } from "./peer-config.ts";
+import { type PeerCredentials, secureOptionsOf } from "./peer-credentials.ts";
 import { saslCredentials } from "./sasl-credentials.ts";
 
 const SECRET = "chronik.cluster.secret";
@@ -20,6 +15,8 @@ const CERTIFICATE = "the certificate (listener.name.controller.ssl.*)";
 export interface PeerSecurity {
   /** Undefined for plaintext. */
   readonly sockets: Sockets | undefined;
+  /** Calls back with the credentials in effect, or null for plaintext: now, and whenever they change. */
+  follow(follower: (credentials: PeerCredentials | null) => void): void;
   close?(): void;
 }
 
@@ -38,7 +35,7 @@ interface ListenerCredentials {
   /** For messages. */
   readonly name: string;
   readonly keys: readonly ClusterKey[];
-  readonly certificates?: PeerCertificates;
+  readonly follow?: FollowCertificates;
   readonly close?: () => void;
 }
 
@@ -50,13 +47,10 @@ interface ListenerCredentials {
 export async function openPeerSecurity(options: PeerSecurityOptions): Promise<PeerSecurity> {
   const { config, clusterId, logger } = options;
   const { clusterSecrets, plaintextPeers: plaintext, rejectsPeers } = config.access;
-  if (rejectsPeers) return { sockets: privateSockets() };
+  if (rejectsPeers) return fixedSecurity(privateCredentials());
   const keys = clusterSecrets.map((secret) => clusterKey(secret, clusterId));
-  const withSecretOnly = () => ({
-    sockets: secureSockets({ credentials: { keys }, credentialName: SECRET, plaintext }),
-  });
-  if (config.raftSecurity.protocol === "PLAINTEXT")
-    return keys.length === 0 ? { sockets: undefined } : withSecretOnly();
+  const withSecretOnly = () => fixedSecurity({ keys, credentialName: SECRET, plaintext });
+  if (config.raftSecurity.protocol === "PLAINTEXT") return keys.length === 0 ? fixedSecurity(null) : withSecretOnly();
 
   const own = await openListenerCredentials(options);
   if ("problem" in own) {
@@ -71,10 +65,21 @@ export async function openPeerSecurity(options: PeerSecurityOptions): Promise<Pe
       `nodes may authenticate with ${credentialName}: remove one of them when all nodes have been restarted with both`,
     );
   }
-  const { certificates, close } = own;
-  const keyed = { keys: [...keys, ...own.keys] };
-  const credentials = certificates === undefined ? keyed : { certificates, ...(keys.length > 0 && keyed) };
-  return { sockets: secureSockets({ credentials, credentialName, plaintext }), ...(close && { close }) };
+  const { follow: followCertificates, close } = own;
+  const keyed = { keys: [...keys, ...own.keys], credentialName, plaintext };
+  if (followCertificates === undefined) return fixedSecurity(keyed);
+  const follow = (follower: (credentials: PeerCredentials) => void): void =>
+    followCertificates((certificates) => follower({ ...keyed, certificates }));
+  let latest: PeerCredentials;
+  follow((credentials) => {
+    latest = credentials;
+  });
+  return { sockets: secureSockets(secureOptionsOf(() => latest)), follow, ...(close && { close }) };
+}
+
+function fixedSecurity(credentials: PeerCredentials | null): PeerSecurity {
+  const sockets = credentials === null ? undefined : secureSockets(secureOptionsOf(() => credentials));
+  return { sockets, follow: (follower) => follower(credentials) };
 }
 
 async function openListenerCredentials(
@@ -101,11 +106,15 @@ function rejectAllPeers(problem: string, { isAlone, logger }: PeerSecurityOption
   const advice = `${problem}, or set ${SECRET} to the same value on all nodes`;
   if (!isAlone?.()) throw new ServerError("INVALID_CONFIGURATION", advice);
   logger.warn(`no other node can join this one: ${advice}`);
-  return { sockets: privateSockets() };
+  return fixedSecurity(privateCredentials());
 }
 
 /** Returns sockets with a random key, which therefore connect only to each other. */
 export function privateSockets(): Sockets {
+  return fixedSecurity(privateCredentials()).sockets!;
+}
+
+function privateCredentials(): PeerCredentials {
   const keys = [{ id: randomBytes(12).toString("hex"), bytes: randomBytes(32) }];
-  return secureSockets({ credentials: { keys }, credentialName: SECRET });
+  return { keys, credentialName: SECRET, plaintext: false };
 }

@@ -81,6 +81,10 @@ export class ListenerTls {
     return this.#loaded.rules;
   }
 
+  get portableRules(): PortableRules {
+    return this.#loaded.portableRules;
+  }
+
   /** Calls back with the rules in effect: now, and whenever they change. For handshakes on other threads. */
   follow(follower: (rules: PortableRules) => void): void {
     this.#followers.push(follower);
@@ -179,9 +183,9 @@ export class ListenerTls {
 
   #use(loaded: Loaded, settings: StoreSettings): void {
     this.handshakes.change(loaded.rules);
-    for (const follower of this.#followers) follower(loaded.portableRules);
     this.#loaded = loaded;
     this.#settings = settings;
+    for (const follower of this.#followers) follower(loaded.portableRules);
   }
 
   async #reload(settings: StoreSettings): Promise<void> {

@@ -10,8 +10,10 @@ import { type Credentials, certifiedCredentials, keyedCredentials, type PeerCert
 import { explainDialling, unusableCredentials, usesNoTls } from "./failures.ts";
 import { FallbackStream, type NextAttempt } from "./fallback-stream.ts";
 import { RejectedStream } from "./rejected-stream.ts";
-import { TlsAcceptor } from "./tls-acceptor.ts";
+import { TlsAcceptor, type TlsAcceptorOptions } from "./tls-acceptor.ts";
 import { IS_SECURE } from "./tls-intent.ts";
+
+type Settings = Omit<TlsAcceptorOptions, "accepted">;
 
 /** The options of {@link secureSockets}. */
 export interface SecureSocketsOptions {
@@ -50,19 +52,12 @@ export interface SecureSocketsOptions {
  * as the secret itself, or if an option has the wrong type, is misspelled or is misplaced.
  */
 export function secureSockets(options: SecureSocketsOptions): Sockets {
-  checkObject(options, "the options");
-  const { credentials: given, credentialName: credential = "the TLS credential", plaintext = false } = options;
-  const credentials = credentialsOf(given);
-  for (const each of [options, given]) checkNoCertificateOptions(each);
-  // The string "false", as from an environment variable, is truthy and would admit unauthenticated hosts.
-  if (typeof plaintext !== "boolean") {
-    throw new TransportError("invalidOptions", `plaintext must be true or false, but its type is ${typeof plaintext}`);
-  }
+  const settings = settingsOf(options);
   const sockets: Sockets = {
-    connect: (address) => dial(address, { credentials, credential, plaintext }),
+    connect: (address) => dial(address, settings),
     listen: (address, handlers) => {
       const accepted = (stream: ByteStream) => handlers.accepted(stream);
-      const acceptor = new TlsAcceptor({ credentials, credential, plaintext, accepted });
+      const acceptor = new TlsAcceptor({ ...settings, accepted });
       const listener = new NodeListener(address, handlers, (socket) => acceptor.accept(socket));
       return {
         close(closed) {
@@ -73,6 +68,23 @@ export function secureSockets(options: SecureSocketsOptions): Sockets {
     },
   };
   return Object.assign(sockets, { [IS_SECURE]: true });
+}
+
+/** Returns what {@link secureSockets} uses to accept connections, for a caller that has its own listener. */
+export function secureAcceptor(options: SecureSocketsOptions, accepted: (stream: ByteStream) => void): TlsAcceptor {
+  return new TlsAcceptor({ ...settingsOf(options), accepted });
+}
+
+function settingsOf(options: SecureSocketsOptions): Settings {
+  checkObject(options, "the options");
+  const { credentials: given, credentialName: credential = "the TLS credential", plaintext = false } = options;
+  const credentials = credentialsOf(given);
+  for (const each of [options, given]) checkNoCertificateOptions(each);
+  // The string "false", as from an environment variable, is truthy and would admit unauthenticated hosts.
+  if (typeof plaintext !== "boolean") {
+    throw new TransportError("invalidOptions", `plaintext must be true or false, but its type is ${typeof plaintext}`);
+  }
+  return { credentials, credential, plaintext };
 }
 
 function credentialsOf(given: { keys?: readonly ClusterKey[]; certificates?: PeerCertificates }): Credentials[] {
@@ -93,14 +105,7 @@ function checkNoCertificateOptions(options: object): void {
     throw invalid("judge is misplaced; move it to credentials.certificates");
 }
 
-function dial(
-  address: PeerAddress,
-  {
-    credentials,
-    credential,
-    plaintext,
-  }: { credentials: readonly Credentials[]; credential: string; plaintext: boolean },
-): ByteStream {
+function dial(address: PeerAddress, { credentials, credential, plaintext }: Settings): ByteStream {
   let choices: ConnectionOptions[];
   try {
     choices = credentials.flatMap((each) => each.dialling());

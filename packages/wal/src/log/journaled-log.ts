@@ -239,8 +239,9 @@ export class JournaledLog implements OwnedLog {
     requireFunction("done", done);
     this.#reporting(done, () => {
       this.#condition.requireOnline();
-      const { framing } = this.home.context;
-      this.#append(checkFollowerBatches(framing, payload, { end: this, isIntact: this.ahead.knows(payload) }), done);
+      const { framing, verifyingReader } = this.home.context;
+      const isIntact = this.ahead.knows(payload) || verifyingReader?.hasVerified?.(payload) === true;
+      this.#append(checkFollowerBatches(framing, payload, { end: this, isIntact }), done);
     });
   }
 

@@ -14,5 +14,7 @@ export function simVerifyingReader(framing: BatchFraming, bytesMin: number): Ver
       });
       return true;
     },
+    hasVerified: (batches) =>
+      batches.length >= bytesMin && verifyRead(framing, batches).verifiedBytes === batches.length,
   };
 }

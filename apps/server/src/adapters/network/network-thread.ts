@@ -5,6 +5,7 @@ import type { BufferOwner, Buffers, DescriptorLoan, VerifiedRead } from "@chroni
 import type { Report, SocketReport } from "./messages.ts";
 import { WINDOW_BYTES_MAX } from "./read-window.ts";
 import { reuseBuffer } from "./reuse-buffer.ts";
+import { exitOf } from "./thread-exit.ts";
 import { ThreadLink } from "./thread-link.ts";
 import type { Placement } from "./thread-socket.ts";
 
@@ -41,24 +42,10 @@ export class NetworkThread {
     this.#options = options;
     this.link = new ThreadLink(worker, options.buffers);
     ({ promise: this.started, resolve: this.#onStarted } = Promise.withResolvers<void>());
-    let failure: Error | undefined;
     worker.on("message", (reports: readonly Report[]) => {
       for (const report of reports) this.#receive(report);
     });
-    worker.on("error", (error: Error) => {
-      failure = error;
-    });
-    // After a lost message, the state of the thread's connections is unknown.
-    worker.on("messageerror", (error) => {
-      failure = error;
-      void worker.terminate();
-    });
-    this.#exited = new Promise((resolve) => {
-      worker.once("exit", (code) => {
-        this.#onExit(failure ?? new Error(`it exited with code ${code}`));
-        resolve();
-      });
-    });
+    this.#exited = exitOf(worker).then((error) => this.#onExit(error ?? new Error("it exited")));
   }
 
   get socketCount(): number {

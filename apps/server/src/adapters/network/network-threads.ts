@@ -8,6 +8,7 @@ import type { Logger } from "@chronik/broker";
 import type { PortableRules } from "@chronik/security";
 import type { BufferOwner, Buffers, DiskFile, VerifiedRead, VerifyingReader } from "@chronik/wal";
 import { nodeAllocate } from "@chronik/wal/internal/node";
+import { VerifiedBatches } from "../peers/verified-batches.ts";
 import { type ClientSocket, LocalSocket, type SocketContext } from "./client-socket.ts";
 import type { ThreadLimits } from "./messages.ts";
 import { NetworkThread } from "./network-thread.ts";
@@ -22,6 +23,8 @@ const READS_PER_THREAD_MAX = 8;
  * this much of the pool, the records that are not charged yet stay within half of it.
  */
 const POOL_BYTES_PER_READ = 16 * 1024 * 1024;
+/** On a smaller host, all cores are busy before the event loop is, and the peer threads would only add latency. */
+const THREADS_MIN_FOR_PEERS = 4;
 
 export interface NetworkThreadsOptions {
   /** With 0, the event loop serves all connections. */
@@ -39,6 +42,7 @@ export interface NetworkThreadsOptions {
 /** Starts one thread at once, and the others when connections arrive. A thread that fails is replaced in that way. */
 export class NetworkThreads implements VerifyingReader {
   readonly bytesMin: number = READ_BYTES_MIN;
+  readonly verified: VerifiedBatches = new VerifiedBatches();
   readonly #options: NetworkThreadsOptions;
   readonly #threads = new Set<NetworkThread>();
   /** The TLS rules in effect, by listener. */
@@ -55,6 +59,11 @@ export class NetworkThreads implements VerifyingReader {
 
   get isEnabled(): boolean {
     return this.#threadsMax > 0;
+  }
+
+  /** Whether the connections between nodes should have threads too. */
+  get servesPeers(): boolean {
+    return this.#threadsMax >= THREADS_MIN_FOR_PEERS;
   }
 
   /** Resolves when the first thread is ready, or is known to be unable to start. */
@@ -95,6 +104,10 @@ export class NetworkThreads implements VerifyingReader {
     if (!loan) return false;
     thread.read({ loan, owner, done }, position, owner?.allocate(sizeBytes) ?? nodeAllocate(sizeBytes));
     return true;
+  }
+
+  hasVerified(batches: Uint8Array): boolean {
+    return this.verified.has(batches);
   }
 
   /** Ends the threads and closes their connections. */
