@@ -66,9 +66,11 @@ function readOwner(directory: string): ProcessIdentity | null {
   }
 }
 
-/** Ignores errors. The next process that creates a temporary directory tries again. */
+/** Only warns of an error, because the next process that creates a temporary directory tries again. */
 function remove(directory: string): void {
   try {
     rmSync(directory, { recursive: true, force: true });
-  } catch {}
+  } catch (error) {
+    process.emitWarning(`cannot delete the temporary directory ${directory}: ${(error as Error).message}`);
+  }
 }

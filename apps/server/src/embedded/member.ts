@@ -63,7 +63,7 @@ export class Member {
       return ports;
     } catch (error) {
       this.#node = null;
-      await node.stop().catch(() => {});
+      await this.#stopAfterFailure(node);
       throw error;
     }
   }
@@ -104,6 +104,15 @@ export class Member {
   #fail(node: ChronikNode, error: Error): void {
     this.#failure ??= new ServerError("NODE_FAILED", `the node failed: ${error.message}`, { cause: error });
     this.#options.logger.error(`fatal error, shutting down: ${error.message}`, { error });
-    void node.stop().catch(() => {});
+    void this.#stopAfterFailure(node);
+  }
+
+  /** Logs the error of the shutdown, so that it does not replace the failure that the caller needs. */
+  async #stopAfterFailure(node: ChronikNode): Promise<void> {
+    try {
+      await node.stop();
+    } catch (error) {
+      this.#options.logger.error("shutdown was not clean; the node will recover at the next start", { error });
+    }
   }
 }

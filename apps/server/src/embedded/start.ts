@@ -192,7 +192,11 @@ async function startAll(lifetime: AsyncDisposableStack, created: readonly Create
   try {
     await Promise.all(starts);
   } catch (error) {
-    await Promise.allSettled([...created.map(({ member }) => member.stop()), ...starts]);
+    // The caller needs the cause of the failed start, so a second error must not replace it.
+    const stops = created.map(({ member }) =>
+      member.stop().catch((second: Error) => second === error || process.emitWarning(second)),
+    );
+    await Promise.allSettled([...stops, ...starts]);
     throw error;
   }
 }

@@ -112,7 +112,8 @@ export async function start(flags: StartFlags): Promise<void> {
       new DescriptorSink({ fd: nonBlocking(process.stdout) }).write(`${line}\n`);
     }
   } catch (error) {
-    await node.stop().catch(() => {});
+    await node.stop().catch((second) => logUncleanStop(logger, second));
+    output.flush(EXIT_FLUSH_MS_MAX);
     fail(error, flags);
   }
 }
@@ -156,9 +157,13 @@ async function exitAfter(stopped: Promise<void>, logger: Logger, exit: Exit): Pr
       logger.error((error as Error).message);
       return exit(1, false);
     }
-    logger.error("shutdown was not clean; the node will recover at the next start", { error });
+    logUncleanStop(logger, error);
     exit(1, await hasStuckIo());
   }
+}
+
+function logUncleanStop(logger: Logger, error: unknown): void {
+  logger.error("shutdown was not clean; the node will recover at the next start", { error });
 }
 
 /** An uncaught error is a bug, after which the process state cannot be trusted. */
