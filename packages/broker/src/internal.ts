@@ -129,10 +129,10 @@ export {
 } from "./partitions/replica/retention/retention.ts";
 export { leaderEpochAt } from "./partitions/replica/transactions/in-doubt-transactions.ts";
 export { addLostMarkers, readLostMarkers } from "./partitions/replica/transactions/lost-markers.ts";
-export type { FramedInput, ReceivedFrame, ReceivedProgress } from "./ports.ts";
 export { ConnectionPace } from "./requests/quotas/connection-pace.ts";
 export { isProduce, summarizeRequest } from "./requests/session/batch-summaries.ts";
 export { FrameError, FrameReader } from "./requests/session/frame-reader.ts";
+export type { FramedInput, FramedSession, ReceivedFrame, ReceivedProgress } from "./requests/session/framed-input.ts";
 export { encodeOutbox, outboxIn } from "./schedule/outbox-records.ts";
 export type { OutboxBatch, StoredOutbox } from "./schedule/stored-records.ts";
 export { aclProblem } from "./security/authorization/acl-problems.ts";

@@ -8,7 +8,7 @@ import type {
 } from "@chronik/kafka-protocol";
 import type { RecordsSummary } from "@chronik/kafka-protocol/internal";
 import type { NodeId, RaftNetwork } from "@chronik/raft-core";
-import type { BufferOwner, Buffers, Disk, ReplicationNetwork, TimerHandle, VerifyingReader } from "@chronik/wal";
+import type { Buffers, Disk, ReplicationNetwork, TimerHandle, VerifyingReader } from "@chronik/wal";
 import type { ClusterEventListener, Logger, ProduceTracer } from "./monitoring-ports.ts";
 
 export type * from "./monitoring-ports.ts";
@@ -290,60 +290,6 @@ export interface ClientSession {
   drained(): void;
   /** Reports that the connection has closed, whichever side closed it. */
   closed(): void;
-  /**
-   * Replaces {@link data} for a connection whose bytes another thread splits into frames.
-   *
-   * @internal
-   */
-  readonly framed?: FramedInput;
-}
-
-/**
- * The input of a session, for a caller that runs the `FrameReader` itself.
- *
- * @internal
- */
-export interface FramedInput {
-  readonly frameBytesMax: number;
-  /** The limit on the size of a frame until `ClientConnection.authenticated` is called. */
-  readonly unauthenticatedBytesMax: number;
-  /** Number of bytes that all clients together may still send before the request pool is full. */
-  readonly freeBytes: number;
-  /** Whether a complete Produce request waits to be dispatched. */
-  readonly hasQueuedProduce: boolean;
-  receive(progress: ReceivedProgress, frames: readonly ReceivedFrame[]): void;
-  /**
-   * Replaces `ClientSession.drained` if the kernel has accepted the writes at once, although the caller could not know
-   * that when it returned false. Unlike a drain, that does not show that the client reads.
-   */
-  accepted(): void;
-  /** Closes the connection because its byte stream is invalid. */
-  fail(reason: string): void;
-}
-
-/**
- * What has been read from a connection since the last report. The bytes may be reported before their frames.
- *
- * @internal
- */
-export interface ReceivedProgress {
-  readonly receivedBytes: number;
-  readonly readCount: number;
-  /** Number of bytes, including earlier ones, that belong to the incomplete frame. */
-  readonly partialBytes: number;
-}
-
-/**
- * A complete request, without its length.
- *
- * @internal
- */
-export interface ReceivedFrame {
-  readonly frame: Uint8Array;
-  /** Null unless the memory is from `BrokerPorts.buffers`. */
-  readonly owner: BufferOwner | null;
-  /** The result of `summarizeRequest`, if the frame has been through it. */
-  readonly summaries?: readonly number[] | undefined;
 }
 
 /** Validates the records of compressed batches on worker threads, because decompression is slow. */
@@ -528,8 +474,10 @@ export interface ResponseMemoryBudget {
   /**
    * Waits for more memory. Calls `proceed` once, asynchronously, unless the connection closes first. Up to
    * `turnBytesMax`, or one larger batch, is then available.
+   *
+   * @param onClosed Called instead of `proceed` when the connection closes, or immediately if it has closed.
    */
-  wait(proceed: () => void): void;
+  wait(proceed: () => void, onClosed?: () => void): void;
   readonly turnBytesMax: number;
 }
 

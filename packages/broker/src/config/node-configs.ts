@@ -384,7 +384,7 @@ const NODE = {
     minTaken: -NO_LIMIT,
     doc:
       "The maximum memory in bytes for complete and partial requests, across all clients. Above this limit, the " +
-      "node reads from one connection at a time. A value of -1 means one eighth of the available memory, which " +
+      "node reads from a few connections at a time. A value of -1 means one eighth of the available memory, which " +
       "is the smallest of the machine's memory, the container limit and the V8 heap limit, or less on a small node.",
   }),
   "queued.max.response.bytes": longConfig({

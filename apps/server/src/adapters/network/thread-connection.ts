@@ -1,5 +1,5 @@
 import type { ClientSession, SaslProvider } from "@chronik/broker";
-import type { FramedInput, ReceivedFrame } from "@chronik/broker/internal";
+import type { FramedInput, FramedSession, ReceivedFrame } from "@chronik/broker/internal";
 import type { ServedConnection, ServeOptions, SocketContext } from "./client-socket.ts";
 import type { ConnectionCommand, SentFrame, Status } from "./messages.ts";
 import type { ThreadLink } from "./thread-link.ts";
@@ -52,7 +52,7 @@ export class ThreadConnection implements ServedConnection {
   attach(session: ClientSession): void {
     const { id, link } = this.#options;
     this.#session = session;
-    this.#input = session.framed!;
+    this.#input = (session as FramedSession).framed;
     const { frameBytesMax, unauthenticatedBytesMax } = this.#input;
     link.outbox.send({ kind: "serve", id, frameBytesMax, unauthenticatedBytesMax });
   }

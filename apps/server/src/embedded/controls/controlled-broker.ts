@@ -1,10 +1,5 @@
-import {
-  BrokerNode,
-  type BrokerNodeInit,
-  type ClientConnection,
-  type ClientSession,
-  type Endpoint,
-} from "@chronik/broker";
+import { BrokerNode, type BrokerNodeInit, type ClientConnection, type Endpoint } from "@chronik/broker";
+import type { FramedSession } from "@chronik/broker/internal";
 import type { Gate } from "./gate.ts";
 
 /** A broker whose incoming events all pass through a {@link Gate}, which lets tests pause the node. */
@@ -57,9 +52,9 @@ export class ControlledBroker extends BrokerNode {
     super.register(endpoints, done);
   }
 
-  override accept(connection: ClientConnection): ClientSession {
-    const session = super.accept(connection);
-    const framed = session.framed!;
+  override accept(connection: ClientConnection): FramedSession {
+    const session = super.accept(connection) as FramedSession;
+    const { framed } = session;
     return {
       framed: {
         frameBytesMax: framed.frameBytesMax,

@@ -21,7 +21,7 @@ export function awaitsCoordinator(
 ): boolean {
   if (request.api.key !== findCoordinator.key) return false;
   request.handle((response) => {
-    if (firstError(response) !== errorCodes.COORDINATOR_NOT_AVAILABLE) return respond(response);
+    if (response === null || firstError(response) !== errorCodes.COORDINATOR_NOT_AVAILABLE) return respond(response);
     untilFound(request, testbed).then(
       () => request.handle(respond),
       // Send the original error, for example if too few nodes are up.

@@ -33,11 +33,11 @@ export class FetchBudget {
     return this.#hasGrant || bytes <= this.memoryBytes;
   }
 
-  /** Calls back once memory has been granted, unless the connection closes first. */
-  awaitMemory(proceed: () => void): void {
+  /** Calls `proceed` once memory has been granted, or `onClosed` if the connection closes first. */
+  awaitMemory(proceed: () => void, onClosed: () => void): void {
     this.#memory?.wait(() => {
       this.#hasGrant = true;
       proceed();
-    });
+    }, onClosed);
   }
 }

@@ -1,5 +1,5 @@
 import type { TimerHandle } from "@chronik/wal";
-import type { Timers } from "../../ports.ts";
+import type { ConnectionLifetime, Timers } from "../../ports.ts";
 import type { Partition } from "../replica/partition.ts";
 import type { FetchWaiter } from "../replica/read/fetch-waiters.ts";
 import type { FetchedPartition } from "./fetched-partition.ts";
@@ -12,24 +12,29 @@ export interface WaitingFetch {
   /** Called when the wait ends. */
   onWaitEnded(): void;
   readAndRespond(): void;
+  /** Called instead of `readAndRespond` if the connection closes. */
+  abandon(): void;
 }
 
 /**
- * Delays a fetch until enough data is available or it times out. Only changed partitions are rechecked, once at the end
- * of the event loop turn, however often they changed.
+ * Delays a fetch until enough data is available, it times out or its connection closes. Only changed partitions are
+ * rechecked, once at the end of the event loop turn, however often they changed.
  */
 export class FetchWait implements FetchWaiter<Partition> {
   /** Null after the response: idle partitions retain this object for a while and must not retain the request. */
   #fetch: WaitingFetch | null;
   readonly #timers: Timers;
+  #connection: ConnectionLifetime | undefined;
+  readonly #onClosed = (): void => this.#end().abandon();
   readonly #moved = new Set<Partition>();
   #timer: TimerHandle | null = null;
   /** Built when the first partition changes. */
   #parts: Map<Partition, FetchedPartition> | null = null;
 
-  constructor(fetch: WaitingFetch, timers: Timers) {
+  constructor(fetch: WaitingFetch, timers: Timers, connection: ConnectionLifetime | undefined) {
     this.#fetch = fetch;
     this.#timers = timers;
+    this.#connection = connection;
   }
 
   get isOver(): boolean {
@@ -37,6 +42,7 @@ export class FetchWait implements FetchWaiter<Partition> {
   }
 
   begin(maxWaitMs: number): void {
+    this.#connection?.atEnd.add(this.#onClosed);
     for (const { partition } of this.#fetch!.parts) partition?.addFetchWaiter(this);
     this.#timer = this.#timers.set(maxWaitMs, () => {
       SIMULATION: globalThis.chronikSometimes?.("a waiting fetch times out");
@@ -63,11 +69,17 @@ export class FetchWait implements FetchWaiter<Partition> {
   }
 
   #complete(): void {
+    this.#end().readAndRespond();
+  }
+
+  #end(): WaitingFetch {
     const fetch = this.#fetch!;
     this.#fetch = null;
     this.#timer?.cancel();
     this.#parts = null;
+    this.#connection?.atEnd.delete(this.#onClosed);
+    this.#connection = undefined;
     fetch.onWaitEnded();
-    fetch.readAndRespond();
+    return fetch;
   }
 }

@@ -25,7 +25,8 @@ export class FullFetch extends PendingFetch {
       this.#topics.push({ topic: topic.topic, topicId: topic.topicId, partitions });
     }
     if (this.suffices || request.topics.length === 0 || request.maxWaitMs <= 0) this.readAndRespond();
-    else new FetchWait(this, this.node.services.ports.timers).begin(request.maxWaitMs);
+    else
+      new FetchWait(this, this.node.services.ports.timers, this.received.context.connection).begin(request.maxWaitMs);
   }
 
   protected sendResponse(): void {

@@ -113,10 +113,18 @@ export abstract class PendingFetch implements FetchResults {
   }
 
   #awaitMemory(): void {
-    this.#budget.awaitMemory(() => {
-      this.refresh(this.parts);
-      this.readAndRespond();
-    });
+    this.#budget.awaitMemory(
+      () => {
+        this.refresh(this.parts);
+        this.readAndRespond();
+      },
+      () => this.abandon(),
+    );
+  }
+
+  /** Ends a waiting fetch whose connection has closed. */
+  abandon(): void {
+    this.received.respond(null);
   }
 
   #recordsBytes(): number {

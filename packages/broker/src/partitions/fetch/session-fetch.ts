@@ -65,7 +65,11 @@ export class SessionFetch extends PendingFetch implements SessionReader {
     this.#stopWaiting();
     this.#state = "over";
     this.#session.requeue(this.#examined);
-    if (errorCode !== null) this.received.respond({ errorCode, sessionId: NO_SESSION, responses: [] });
+    this.received.respond(errorCode === null ? null : { errorCode, sessionId: NO_SESSION, responses: [] });
+  }
+
+  override abandon(): void {
+    this.end(null);
   }
 
   #read(): void {

@@ -95,16 +95,20 @@ describe("a request with a long list", () => {
   });
 
   it("is abandoned when the connection closes", () => {
-    const { turns, counts, handler } = markersRig();
+    const { turns, counts, waiting, handler } = markersRig();
     let isOver = false;
+    const responses: unknown[] = [];
     const markers = [{ producerId: 1, topics: [{ name: "t", partitionIndexes: numbers(1000) }] }];
     handler.handle(
       { markers } as never,
       contextOf(() => isOver),
-      () => expect.unreachable(),
+      (response) => responses.push(response),
     );
     isOver = true;
     while (turns.next());
+    expect(responses).toEqual([]);
+    waiting.pop()!();
+    expect(responses).toEqual([null]);
     expect(counts).toEqual([100]);
   });
 });

@@ -81,14 +81,20 @@ export function inParts(handler: Handler, timers: Timers): Handler {
       const parts = [...split(items, lists.request, lists.perTurn)];
       const responses: Structure[] = new Array(parts.length);
       let open = parts.length;
+      let isAbandoned = false;
       const handleParts = function* (): Task {
         for (const [index, { items }] of parts.entries()) {
           if (index > 0) yield* nextTurn();
-          if (context.connection?.isOver) return;
+          if (context.connection?.isOver) {
+            isAbandoned = true;
+            open -= parts.length - index;
+            if (open === 0) respond(null);
+            return;
+          }
           const part = { ...(request as Structure), [lists.request[0]!]: items };
           handler.handle(part, context, (response) => {
             responses[index] = response as Structure;
-            if (--open === 0) respond(joined(responses, parts, lists.response));
+            if (--open === 0) respond(isAbandoned ? null : joined(responses, parts, lists.response));
           });
         }
       };

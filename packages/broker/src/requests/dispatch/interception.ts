@@ -13,6 +13,10 @@ export function intercepted(
   return new Map(Array.from(handlers, ([key, handler]) => [key, withInterceptor(handler, intercept, topicName)]));
 }
 
+/**
+ * An interceptor need not respond, as when it closes the connection. So once the connection has closed and the handler
+ * is not at work, this responds in its place, which releases the request.
+ */
 function withInterceptor(
   { api, handle }: Handler,
   intercept: InterceptRequest,
@@ -21,14 +25,36 @@ function withInterceptor(
   return {
     api,
     handle(body, context, respond) {
+      const { connection } = context;
+      let state: "open" | "responded" | "released" = "open";
+      let handlingCount = 0;
+      const releaseIfClosed = (): void => {
+        if (state !== "open" || handlingCount > 0 || connection === undefined) return;
+        if (!connection.isOver) return void connection.atEnd.add(releaseIfClosed);
+        state = "released";
+        respond(null);
+      };
       intercept({
         api,
         body,
         context,
         topicName,
-        respond,
-        handle: (onResponse) => handle(body, context, onResponse),
+        respond(response) {
+          if (state === "released") return;
+          state = "responded";
+          connection?.atEnd.delete(releaseIfClosed);
+          respond(response as never);
+        },
+        handle(onResponse) {
+          handlingCount++;
+          handle(body, context, (response) => {
+            handlingCount--;
+            onResponse(response);
+            releaseIfClosed();
+          });
+        },
       });
+      releaseIfClosed();
     },
   };
 }

@@ -21,7 +21,7 @@ export interface ClientReaderOptions {
  */
 export class ClientReader implements Reader, ResponseMemoryBudget {
   #options: ClientReaderOptions;
-  readonly #waiting: (() => void)[] = [];
+  readonly #waiting: { readonly proceed: () => void; readonly onClosed: (() => void) | undefined }[] = [];
   /** Bytes of responses that are ready but not written. */
   #readyBytes = 0;
   /** Bytes written while the socket was congested. They are released when it drains. */
@@ -40,6 +40,7 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
   #hasCompletedFetch = false;
   #hasFetchedAgain = false;
   #hasGrant = false;
+  #hasEnded = false;
 
   constructor(options: ClientReaderOptions) {
     this.#options = options;
@@ -107,8 +108,9 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
     this.#releaseUnconfirmed();
   }
 
-  wait(proceed: () => void): void {
-    this.#waiting.push(proceed);
+  wait(proceed: () => void, onClosed?: () => void): void {
+    if (this.#hasEnded) return onClosed?.();
+    this.#waiting.push({ proceed, onClosed });
     if (!this.#isCongested) this.#options.pool.wait(this);
   }
 
@@ -116,7 +118,7 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
     // A congested connection rejoins the queue when its socket drains.
     if (this.#isCongested) return;
     this.#hasGrant = true;
-    this.#waiting.shift()?.();
+    this.#waiting.shift()?.proceed();
     if (this.#waiting.length > 0) this.#options.pool.wait(this);
     this.#options.resume();
   }
@@ -168,7 +170,7 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
 
   /** Moves the connection and the bytes it holds to another pool. No fetch may be waiting. */
   moveTo(pool: ResponseMemoryPool): void {
-    this.end();
+    this.#leavePool();
     this.#options = { ...this.#options, pool };
     pool.enter(this);
     pool.acquire(this.#readyBytes + this.#unsentBytes);
@@ -176,8 +178,13 @@ export class ClientReader implements Reader, ResponseMemoryBudget {
 
   /** Called when the connection closes. */
   end(): void {
+    this.#hasEnded = true;
+    this.#leavePool();
+    for (const { onClosed } of this.#waiting.splice(0)) onClosed?.();
+  }
+
+  #leavePool(): void {
     const { pool } = this.#options;
-    this.#waiting.length = 0;
     pool.leave(this);
     this.#releaseUnconfirmed();
     pool.release(this.#readyBytes + this.#unsentBytes);

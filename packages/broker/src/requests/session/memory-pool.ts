@@ -8,10 +8,12 @@
  * the remaining ones and the waiters fit into half of it. So memory is bounded, no client can block the others, and a
  * stalled client keeps its connection as long as no other client needs the memory.
  *
- * `MemoryPool` implements the policy. Its two subclasses decide who continues and who is admitted next.
+ * `MemoryPool` implements the policy. Its two subclasses decide who continues and who is admitted next. The
+ * request pool also closes stalled senders sooner if it needs their memory for `RequestGrants`.
  */
 import type { TimerHandle } from "@chronik/wal";
 import type { Timers } from "../../ports.ts";
+import { RequestGrants, TICK_MS } from "./request-grants.ts";
 
 /** The share of the limit at which a pool is full. The rest is the reserve. */
 const SHARE_FULL = 7 / 8;
@@ -20,7 +22,7 @@ const CHECK_INTERVAL_MS = 500;
 /** A connection that holds memory is stalled after this long without progress. */
 export const STALLED_MS = 10_000;
 const STALLED_CHECKS = STALLED_MS / CHECK_INTERVAL_MS;
-/** Bytes that a connection must transfer to count as making progress. */
+/** Bytes that a reader must transfer to count as making progress while other readers starve. */
 const PROGRESS_BYTES = 1024 * 1024;
 /** Each eviction takes up to 0.1 ms. */
 const EVICTIONS_PER_TURN = 20;
@@ -53,7 +55,8 @@ abstract class MemoryPool<Member extends PoolMember> {
   protected readonly fullBytes: number;
   /** Oldest first. */
   protected readonly waiting = new Set<Member>();
-  protected progressBytes = PROGRESS_BYTES;
+  /** Bytes that a connection must transfer to count as making progress. */
+  protected abstract progressBytes: number;
   #used = 0;
   readonly #members = new Set<Member>();
   /** For each member that holds idle bytes: its byte count and the check number at its last progress. */
@@ -120,7 +123,7 @@ abstract class MemoryPool<Member extends PoolMember> {
   protected abstract admitWaiters(): void;
 
   /** Called at each check, after the evictions. */
-  protected abstract onCheck(): void;
+  protected onCheck(): void {}
 
   protected admit(member: Member): void {
     this.waiting.delete(member);
@@ -176,11 +179,17 @@ abstract class MemoryPool<Member extends PoolMember> {
 
 /** Senders are admitted until their steps reach this size in one event loop turn. */
 const REQUEST_BYTES_PER_TURN = 1024 * 1024;
+/** Bytes that a sender must transfer to count as making progress. A slow link carries more in 10 s. */
+const SENDER_PROGRESS_BYTES = 64 * 1024;
 
 /** A connection that sends requests. */
 export interface Sender extends PoolMember {
   /** Bytes received of an incomplete request. */
   readonly partialBytes: number;
+  /** Total bytes received. */
+  readonly receivedBytes: number;
+  /** Bytes received in the last read. */
+  readonly readBytes: number;
 }
 
 /** `queued.max.request.bytes`: requests, from their first byte until the response is written. */
@@ -189,35 +198,39 @@ export class RequestMemoryPool extends MemoryPool<Sender> {
   inFlightBytes = 0;
   /** Bytes allocated for the parts of requests that have not arrived. They do not count as used. */
   reservedBytes = 0;
-  /** The one sender that may finish its request in a full pool, and its byte count at the last check. */
-  #grant: { readonly sender: Sender; movedBytes?: number } | null = null;
-  /** Senders that have had the grant and may not have finished their request. */
-  readonly #granted = new Set<Sender>();
+  protected progressBytes = SENDER_PROGRESS_BYTES;
+  readonly #grants = new RequestGrants(this.bytesMax);
+  #tick: TimerHandle | null = null;
 
   /**
-   * Whether the sender may allocate the rest of its request in advance, which saves a copy. Without this limit, every
+   * Whether a sender may allocate the rest of its request in advance, which saves a copy. Without this limit, every
    * paused sender would hold the memory of a whole request while it is charged for one read.
    */
-  mayReserve(sender: Sender): boolean {
-    return this.reservedBytes < this.bytesMax || sender === this.#grant?.sender;
+  get mayReserve(): boolean {
+    return this.reservedBytes < this.bytesMax;
   }
 
   /** Called after a read. Returns true if the connection must pause until its `proceed` is called. */
   mustPause(sender: Sender): boolean {
     if (!this.isFull || this.#continues(sender)) return false;
     this.wait(sender);
+    this.planAdmission();
     return true;
   }
 
   override leave(sender: Sender): void {
     super.leave(sender);
-    this.#granted.delete(sender);
-    if (sender === this.#grant?.sender) this.#grant = null;
+    this.#grants.delete(sender);
   }
 
   /** Requests that arrive in one read keep flowing even if partial ones have filled the pool. */
   #continues(sender: Sender): boolean {
-    return sender.partialBytes > 0 ? sender === this.#grant?.sender : this.inFlightBytes < this.bytesMax / 2;
+    return sender.partialBytes > 0 ? this.#grants.covers(sender) : !this.#isBusy;
+  }
+
+  /** Whether the pool is taken mostly by complete requests, which free it without any further reading. */
+  get #isBusy(): boolean {
+    return this.inFlightBytes >= this.bytesMax / 2;
   }
 
   protected admitWaiters(): void {
@@ -229,33 +242,22 @@ export class RequestMemoryPool extends MemoryPool<Sender> {
       this.admit(sender);
       stepsBytes += this.stepBytes;
     }
-    for (const sender of this.waiting) if (sender.partialBytes === 0 && this.#continues(sender)) this.admit(sender);
-    // Unless in-flight requests are about to free the reserve, a pool full of partial requests is a deadlock.
-    if (this.inFlightBytes < this.bytesMax - this.fullBytes) this.#passGrant();
-  }
-
-  /** Once unfinished grant holders have half of the pool, only they can get the grant. That bounds the excess. */
-  #passGrant(): void {
-    if (this.#grant !== null && this.#grant.sender.partialBytes > 0) return;
-    let grantedBytes = 0;
-    for (const sender of this.#granted) {
-      if (sender.partialBytes === 0) this.#granted.delete(sender);
-      grantedBytes += sender.partialBytes;
-    }
+    let mayIssue = !this.#isBusy;
     for (const sender of this.waiting) {
-      if (grantedBytes < this.bytesMax / 2 ? sender.partialBytes === 0 : !this.#granted.has(sender)) continue;
-      this.#grant = { sender };
-      this.#granted.add(sender);
-      return this.admit(sender);
+      if (this.#continues(sender)) this.admit(sender);
+      else if (mayIssue && !this.#grants.has(sender)) {
+        mayIssue = this.#grants.issue(sender);
+        if (mayIssue) this.admit(sender);
+      }
     }
+    if (this.waiting.size === 0) this.#grants.relax();
+    else if (!this.#isBusy) this.#tick ??= this.timers.set(TICK_MS, () => this.#onTick());
   }
 
-  /** Revokes the grant of a connection that has sent nothing between two checks. It keeps its bytes. */
-  protected onCheck(): void {
-    if (this.#grant === null) return;
-    const { movedBytes } = this.#grant.sender;
-    if (movedBytes === this.#grant.movedBytes) this.#grant = null;
-    else this.#grant.movedBytes = movedBytes;
+  #onTick(): void {
+    this.#tick = null;
+    if (this.waiting.size > 0) this.#grants.tick(this.waiting.size);
+    this.admitWaiters();
   }
 }
 
@@ -281,7 +283,7 @@ export interface Reader extends PoolMember {
  * pool; other responses are just counted.
  */
 export class ResponseMemoryPool extends MemoryPool<Reader> {
-  protected override progressBytes = 1;
+  protected progressBytes = 1;
   /** Bytes charged in this event loop turn. */
   #turnBytes = 0;
   readonly #endTurn = () => {
@@ -344,7 +346,7 @@ export class ResponseMemoryPool extends MemoryPool<Reader> {
     this.admit(next);
   }
 
-  protected onCheck(): void {
+  protected override onCheck(): void {
     this.#pipelinedBytes =
       this.waiting.size === 0 ? 0 : Math.max(0, this.#pipelinedBytes - this.stepBytes / STALLED_CHECKS);
     this.#starvedChecks = this.#priorityWaiters.size === 0 ? 0 : this.#starvedChecks + 1;

@@ -50,11 +50,7 @@ function fetchOf(sizeBytes: number, maxWaitMs = 1): Uint8Array {
 /** A node that responds immediately and has small memory pools. */
 class Node {
   readonly turns = new ManualTurns();
-  readonly memory = new SessionMemory({
-    requestBytesMax: MEMORY_BYTES,
-    responseBytesMax: MEMORY_BYTES,
-    timers: this.turns,
-  });
+  readonly memory: SessionMemory;
   mostUsedBytes = 0;
   /** If set, collects the responses to Produce requests instead of sending them. */
   heldResponses: (() => void)[] | null = null;
@@ -74,12 +70,17 @@ class Node {
         const records = new Uint8Array(maxBytes);
         const send = () =>
           respond({ errorCode: 0, sessionId: 0, responses: [{ topic: "t", partitions: [{ ...response, records }] }] });
-        const read = () => (maxBytes <= responseMemory!.bytesMax ? send() : responseMemory!.wait(send));
+        const read = () =>
+          maxBytes <= responseMemory!.bytesMax ? send() : responseMemory!.wait(send, () => respond(null));
         if (maxWaitMs > 1) this.turns.set(maxWaitMs, read);
         else read();
       }) as unknown as Handler,
     ],
   ]);
+
+  constructor(requestBytesMax = MEMORY_BYTES) {
+    this.memory = new SessionMemory({ requestBytesMax, responseBytesMax: MEMORY_BYTES, timers: this.turns });
+  }
 
   accept(connection: RecordingConnection): Session {
     const { turns: timers, memory } = this;
@@ -101,13 +102,13 @@ class Node {
   }
 
   /** Lets the clients send until all are paused, then advances the time. */
-  run(clients: readonly Client[], ms: number): void {
-    for (let passedMs = 0; passedMs < ms; passedMs += 100) {
+  run(clients: readonly Client[], ms: number, stepMs = 100): void {
+    for (let passedMs = 0; passedMs < ms; passedMs += stepMs) {
       while (clients.map((client) => client.send()).includes(true)) {
         this.mostUsedBytes = Math.max(this.mostUsedBytes, this.memory.requests.used);
         this.turns.endTurn();
       }
-      this.turns.advance(100);
+      this.turns.advance(stepMs);
     }
   }
 }
@@ -137,6 +138,10 @@ class Client {
 
   get responseCount(): number {
     return this.connection.writes.length;
+  }
+
+  get unreadBytes(): number {
+    return this.#rest.length;
   }
 
   ask(bytes: Uint8Array): void {
@@ -195,6 +200,91 @@ describe("the request memory pool", () => {
     expect(reasons.length).toBeGreaterThan(0);
     expect(reasons[0]).toContain("queued.max.request.bytes");
     expect(node.memory.requests.isFull).toBe(false);
+  });
+});
+
+describe("producers that stall in large requests", () => {
+  const POOL_BYTES = 4096 * KB;
+  const REQUEST = produceOf(900 * KB);
+  const STEP_MS = 10;
+
+  /** Sends the first bytes of a request at once, and then the rest in pieces. */
+  class PacedClient extends Client {
+    #sentBytes: number;
+    readonly #pieceBytes: number;
+
+    constructor(node: Node, firstBytes: number, pieceBytes: number) {
+      super(node, REQUEST.subarray(0, firstBytes));
+      this.#sentBytes = firstBytes;
+      this.#pieceBytes = pieceBytes;
+    }
+
+    sendPiece(): void {
+      const start = this.#sentBytes - this.unreadBytes;
+      this.#sentBytes = Math.min(REQUEST.length, this.#sentBytes + this.#pieceBytes);
+      this.ask(REQUEST.subarray(start, this.#sentBytes));
+    }
+  }
+
+  /** A node with producers that send a piece every 100 ms. Each one that the node closes is replaced. */
+  class Crowd {
+    readonly node = new Node(POOL_BYTES);
+    readonly members: PacedClient[];
+    readonly #create: () => PacedClient;
+    closedCount = 0;
+
+    constructor(count: number, firstBytes: number, pieceBytes: number) {
+      this.#create = () => new PacedClient(this.node, firstBytes, pieceBytes);
+      this.members = Array.from({ length: count }, this.#create);
+    }
+
+    run(others: readonly PacedClient[], ms: number): void {
+      for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
+        const clients = [...this.members, ...others];
+        this.node.run(clients, STEP_MS, STEP_MS);
+        if (this.node.turns.nowMs % 100 === 0) for (const client of clients) client.sendPiece();
+        for (const [at, { connection }] of this.members.entries()) {
+          if (connection.closeReason === null) continue;
+          this.members[at] = this.#create();
+          this.closedCount++;
+        }
+      }
+    }
+  }
+
+  const crowds = [
+    { count: 100, firstBytes: 64 * KB, pieceBytes: 0 },
+    { count: 100, firstBytes: 800 * KB, pieceBytes: 0 },
+    { count: 100, firstBytes: 200 * KB, pieceBytes: 1 },
+    { count: 100, firstBytes: 500 * KB, pieceBytes: KB },
+    { count: 10, firstBytes: 800 * KB, pieceBytes: 0 },
+  ];
+
+  it.each(crowds)("delay a large request by at most 2 s, with bounded memory: %o", (crowd) => {
+    const stalled = new Crowd(crowd.count, crowd.firstBytes, crowd.pieceBytes);
+    stalled.run([], 100);
+    for (let round = 0; round < 2; round++) {
+      const healthy = new PacedClient(stalled.node, REQUEST.length, 0);
+      stalled.run([healthy], 2000);
+      expect([healthy.responseCount, healthy.connection.closeReason]).toEqual([1, null]);
+    }
+    expect(stalled.node.mostUsedBytes).toBeLessThan(2 * POOL_BYTES + REQUEST.length + crowd.count * READ_BYTES);
+  });
+
+  it.each(crowds)("do not starve a client on a slow link: %o", (crowd) => {
+    const stalled = new Crowd(crowd.count, crowd.firstBytes, crowd.pieceBytes);
+    stalled.run([], 1000);
+    const slow = [2 * KB, 30 * KB].map((pieceBytes) => new PacedClient(stalled.node, pieceBytes, pieceBytes));
+    stalled.run(slow, 4000);
+    expect(slow.map(({ connection }) => connection.closeReason)).toEqual([null, null]);
+    expect([slow[0]!.unreadBytes <= 2 * KB, slow[1]!.responseCount]).toEqual([true, 1]);
+  });
+
+  it("are not confused with many slow clients, which all get their responses", () => {
+    const slow = new Crowd(100, 20 * KB, 20 * KB);
+    slow.run([], 30_000);
+    expect([slow.closedCount, slow.members.every(({ responseCount }) => responseCount === 1)]).toEqual([0, true]);
+    expect(slow.node.mostUsedBytes).toBeLessThan(2 * POOL_BYTES + REQUEST.length + 100 * READ_BYTES);
   });
 });
 
@@ -369,6 +459,26 @@ describe("abandoned requests", () => {
     expect(held.length).toBeLessThanOrEqual(4);
     expect(node.memory.requests.used).toBeGreaterThan(held.length * 300 * KB);
     for (const send of held) send();
+    expect(node.memory.requests).toMatchObject({ used: 0, inFlightBytes: 0 });
+  });
+
+  it("of any API stay charged until their handler responds", () => {
+    const node = new Node();
+    const waiting = fetchOf(KB, 5000);
+    const client = new Client(node, waiting);
+    node.run([client], 100);
+    client.session.closed();
+    node.run([], 4000);
+    expect(node.memory.requests.used).toBe(waiting.length - 4);
+    node.run([], 1000);
+    expect(node.memory.requests).toMatchObject({ used: 0, inFlightBytes: 0 });
+  });
+
+  it("leave no charge if their handler throws", () => {
+    const node = new Node();
+    const client = new Client(node, fetchOf(-1));
+    node.run([client], 100);
+    expect(client.connection.closeReason).toContain("length");
     expect(node.memory.requests).toMatchObject({ used: 0, inFlightBytes: 0 });
   });
 

@@ -5,7 +5,6 @@ import {
   decodeRequestBody,
   fetch,
   ProtocolError,
-  produce,
   type RequestHeader,
   unsupportedApiVersions,
 } from "@chronik/kafka-protocol";
@@ -14,18 +13,8 @@ import { rethrowViolation } from "@chronik/wal/internal";
 import { checkBytes } from "../../checks.ts";
 import type { RequestMeter } from "../../metrics/index.ts";
 import { isFetchApi } from "../../metrics/index.ts";
-import type {
-  ClientConnection,
-  ClientSession,
-  ConnectionLifetime,
-  FramedInput,
-  Logger,
-  ReceivedFrame,
-  ReceivedProgress,
-  RequestContext,
-  Timers,
-} from "../../ports.ts";
-import type { Handler } from "../dispatch/handler.ts";
+import type { ClientConnection, ConnectionLifetime, Logger, RequestContext, Timers } from "../../ports.ts";
+import type { Handler, Respond } from "../dispatch/handler.ts";
 import { ClientThrottle } from "../quotas/client-throttle.ts";
 import type { QuotaKeeper } from "../quotas/quota-keeper.ts";
 import { type AuthenticationServices, authenticatorFor, type SaslAuthenticator } from "./authentication.ts";
@@ -35,6 +24,7 @@ import { ELEMENT_LIMITS } from "./element-limits.ts";
 import { encodeBoundedResponse } from "./encode-response.ts";
 import { foreignRequest } from "./foreign-protocol.ts";
 import { FrameError, FrameReader, LENGTH_BYTES } from "./frame-reader.ts";
+import type { FramedInput, FramedSession, ReceivedFrame, ReceivedProgress } from "./framed-input.ts";
 import { hasVersion } from "./has-version.ts";
 import type { Sender } from "./memory-pool.ts";
 import { SessionMemory } from "./session-memory.ts";
@@ -87,8 +77,8 @@ interface Slot {
   /** Called when the connection no longer references the chunks. */
   afterResponse?: () => void;
   mayTransfer?: ((chunk: Uint8Array) => boolean) | undefined;
-  /** Whether a handler holds the request's records. It keeps them until it responds, even if the connection closes. */
-  holdsRecords?: boolean;
+  /** Whether a handler has the request. It keeps it until it responds, even if the connection closes. */
+  isHeld?: boolean;
 }
 
 /**
@@ -100,12 +90,12 @@ interface Slot {
  *   request is dispatched and the socket is paused. Frames from the last read stay queued.
  * - Buffered bytes are charged to the shared memory pools. Under memory pressure, socket reads and large fetches wait
  *   for admission; everything else continues.
- * - A Produce request stays charged until its handler responds, because a client that gives up and retries would
- *   otherwise queue any number of them.
+ * - A request stays charged until its handler responds, even if the connection closes, because a client that gives up
+ *   and retries would otherwise queue any number of them.
  * - Until the client has completed SASL authentication, it does not use those pools (see `UnauthenticatedMemory`).
  * - The worst effect of any input is that this connection is closed and the reason is logged.
  */
-export class Session implements ClientSession {
+export class Session implements FramedSession {
   readonly #options: SessionOptions;
   readonly #frames: FrameReader;
   readonly #slots: Slot[] = [];
@@ -125,6 +115,7 @@ export class Session implements ClientSession {
   /** Null if the connection does not use SASL. */
   readonly #authenticator: SaslAuthenticator | null;
   #receivedBytes = 0;
+  #readBytes = 0;
   /** Bytes received of an incomplete request. */
   #partialBytes = 0;
   /** Bytes charged to the request pool: in-flight, queued and partial requests. */
@@ -197,7 +188,7 @@ export class Session implements ClientSession {
   #consume(bytes: Uint8Array, isTransient: boolean): void {
     if (this.#closed) return;
     if (this.#authenticator !== null) this.#frames.unauthenticatedBytesMax = this.#authenticator.requestBytesMax;
-    this.#frames.mayReserve = this.#memory.requests.mayReserve(this.#sender);
+    this.#frames.mayReserve = this.#memory.requests.mayReserve;
     const frames: ReceivedFrame[] = [];
     this.#guard(() => this.#frames.push(bytes, (frame, owner) => frames.push({ frame, owner }), isTransient));
     this.#accept({ receivedBytes: bytes.byteLength, readCount: 1, partialBytes: this.#frames.bufferedBytes }, frames);
@@ -207,6 +198,7 @@ export class Session implements ClientSession {
     if (this.#closed) return;
     const { requests } = this.#memory;
     this.#receivedBytes += receivedBytes;
+    this.#readBytes = receivedBytes;
     this.#partialBytes = partialBytes;
     this.#heldBytes += receivedBytes;
     requests.acquire(receivedBytes);
@@ -300,27 +292,35 @@ export class Session implements ClientSession {
     if (header.apiKey === fetch.key) owner?.release();
     const beganMs = requests?.nowMs() ?? 0;
     let hasResponded = false;
-    handler.handle(request, usage?.context ?? context, (response) => {
+    const respond: Respond<AnyApi> = (response) => {
       if (hasResponded) throw new Error(`the ${handler.api.name} handler responded twice`);
       hasResponded = true;
-      if (!this.#closed) slot.holdsRecords = false;
       const denial = slot.isFetch ? (this.#authenticator?.whyFetchDenied() ?? null) : null;
       if (denial !== null) this.#revoke(denial);
-      if (this.#closed) return this.#releaseAbandoned(slot);
+      this.#endHold(slot);
+      if (this.#closed) return;
       const finalResponse = usage === null ? response : usage.onResponse(response);
       this.#respond(slot, finalResponse === null ? [] : this.#encode(handler.api, header, finalResponse));
       if (!this.#closed) requests?.responded(handler.api, header.apiVersion, beganMs, finalResponse, wokenMs);
-    });
-    slot.holdsRecords = header.apiKey === produce.key && !hasResponded && !this.#closed;
+    };
+    slot.isHeld = true;
+    try {
+      handler.handle(request, usage?.context ?? context, respond);
+    } catch (error) {
+      this.#endHold(slot);
+      throw error;
+    }
     usage?.handled();
   }
 
-  /** Ends the charge that {@link #cleanUp} has left for a request. */
-  #releaseAbandoned({ holdsRecords, requestBytes }: Slot): void {
-    if (!holdsRecords) return;
+  /** Called when a handler is done with its request. Ends the charge that {@link #cleanUp} has left for it, if any. */
+  #endHold(slot: Slot): void {
+    if (!slot.isHeld) return;
+    slot.isHeld = false;
+    if (!this.#closed) return;
     const { requests } = this.#memory;
-    requests.inFlightBytes -= requestBytes;
-    requests.release(requestBytes);
+    requests.inFlightBytes -= slot.requestBytes;
+    requests.release(slot.requestBytes);
   }
 
   #authenticate(authenticator: SaslAuthenticator, frame: Uint8Array): void {
@@ -507,8 +507,8 @@ export class Session implements ClientSession {
     this.#closed = true;
     this.#revocationTimer?.cancel();
     this.#throttle?.end();
-    for (const { holdsRecords, requestBytes } of this.#slots) {
-      if (!holdsRecords) continue;
+    for (const { isHeld, requestBytes } of this.#slots) {
+      if (!isHeld) continue;
       this.#inFlightBytes -= requestBytes;
       this.#heldBytes -= requestBytes;
     }
@@ -539,6 +539,12 @@ export class Session implements ClientSession {
       get partialBytes() {
         return session.#partialBytes;
       },
+      get receivedBytes() {
+        return session.#receivedBytes;
+      },
+      get readBytes() {
+        return session.#readBytes;
+      },
       get idleBytes() {
         // If the broker has paused the socket and the client is reading, the client is not the one stalling.
         return session.#paused && !session.#reader.isCongested ? 0 : session.#heldBytes - session.#inFlightBytes;
@@ -551,9 +557,9 @@ export class Session implements ClientSession {
         session.#regulate();
       },
       evict() {
-        session.#close(
-          `its unfinished request holds ${this.idleBytes} bytes that other clients wait for (queued.max.request.bytes)`,
-        );
+        const reason = `its unfinished request holds ${this.idleBytes} bytes that other clients wait for`;
+        // An orderly close would keep the request's memory until the client responds or the linger time ends.
+        session.#close(`${reason} (queued.max.request.bytes)`, true);
       },
     };
   }

@@ -284,7 +284,9 @@ describe("a listing of many tokens", () => {
     const context = { apiVersion: 3, principal: `User:${name}`, ...client } as RequestContext;
     assemblyOf(sim.node)!
       .handlers.get(describeDelegationToken.key)!
-      .handle({ owners: null } as never, context, () => responded.push(name));
+      .handle({ owners: null } as never, context, (response) =>
+        responded.push(response === null ? `${name} abandoned` : name),
+      );
   }
 
   it("takes a bounded share of each turn and runs alone, however many clients request one", () => {
@@ -312,7 +314,7 @@ describe("a listing of many tokens", () => {
     list("erin");
     connection.isOver = true;
     sim.until(() => responded.includes("erin"));
-    expect(responded).toEqual(["bob", "erin"]);
+    expect(responded).toEqual(["bob", "dan abandoned", "erin"]);
     sim.advance(1);
     waiters.pop()!();
     sim.until(() => responded.includes("carol"));

@@ -39,13 +39,14 @@ export function describeDelegationTokenHandler(services: Services): Handler<type
       const isWanted = token && (principals === null || isOfOne(token, principals)) && maySee(tokenId, token);
       return isWanted ? [describedToken(token, { tokenId, hmac: passwords.of(tokenId) }, context)] : [];
     };
-    listings.add(context, (done) => {
+    const list = (done: () => void): void => {
       const respondWith = (found: readonly (readonly DescribedToken[])[]) => {
         done();
         respond({ tokens: found.flat() });
       };
       describeInChunks([...delegationTokenIds(image)], services, describe, respondWith, DESCRIBED_PER_TURN);
-    });
+    };
+    listings.add(context, list, () => respond(null));
   });
 }
 

@@ -3,6 +3,7 @@ import type { RequestContext, Timers } from "../../ports.ts";
 interface Listing {
   readonly client: Pick<RequestContext, "connection" | "responseMemory">;
   readonly run: (done: () => void) => void;
+  readonly onClosed: () => void;
 }
 
 /**
@@ -20,19 +21,22 @@ export class ListingQueue {
     this.#timers = timers;
   }
 
-  /** @param run Must call `done` once. It is not called if the client disconnects first. */
-  add(client: Listing["client"], run: Listing["run"]): void {
-    this.#start({ client, run }, false);
+  /**
+   * @param run Must call `done` once.
+   * @param onClosed Called instead of `run` if the client disconnects first.
+   */
+  add(client: Listing["client"], run: Listing["run"], onClosed: Listing["onClosed"]): void {
+    this.#start({ client, run, onClosed }, false);
   }
 
   /** @param isAdmitted Whether the response memory pool has just admitted the client. */
   #start(listing: Listing, isAdmitted: boolean): void {
     const { connection, responseMemory: memory } = listing.client;
-    if (connection?.isOver) return;
+    if (connection?.isOver) return listing.onClosed();
     if (this.#isRunning) this.#waiting.add(listing);
     // It waits outside the queue, so that a client that does not read its responses delays only itself.
     else if (!isAdmitted && memory !== undefined && memory.bytesMax !== Number.POSITIVE_INFINITY) {
-      memory.wait(() => this.#start(listing, true));
+      memory.wait(() => this.#start(listing, true), listing.onClosed);
     } else this.#run(listing);
   }
 

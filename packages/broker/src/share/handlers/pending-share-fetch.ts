@@ -85,7 +85,7 @@ export class PendingShareFetch {
     if (parts.length === 0) return this.#send();
     if (!this.#hasPassedBarrier) return this.#awaitBarrier();
     const { bytesMax } = this.#budget;
-    if (bytesMax === 0) return this.#budget.awaitMemory(() => this.attempt());
+    if (bytesMax === 0) return this.#awaitMemory();
     if (parts.some(({ isRecent }) => !isRecent)) return this.#readFromDisk(parts, bytesMax);
     let bytes = 0;
     for (const part of parts) bytes += part.read({ bytesLeft: bytesMax - bytes, isFirst: bytes === 0 });
@@ -161,6 +161,13 @@ export class PendingShareFetch {
     });
   }
 
+  #awaitMemory(): void {
+    this.#budget.awaitMemory(
+      () => this.attempt(),
+      () => this.#send(),
+    );
+  }
+
   #awaitBarrier(): void {
     this.#isWaiting = true;
     this.enterBarrier();
@@ -195,7 +202,7 @@ export class PendingShareFetch {
     const { request, context, session, response } = this.#received;
     let bytes = 0;
     for (const selection of selections.values()) bytes += selection.bytes.length;
-    if (!this.#budget.allows(bytes)) return this.#budget.awaitMemory(() => this.attempt());
+    if (!this.#budget.allows(bytes)) return this.#awaitMemory();
     if (context.quota?.takeFetched(bytes) === false) return this.#send();
     for (const [{ source, share }, selection] of selections) {
       share.acquire(session.owner, selection);
