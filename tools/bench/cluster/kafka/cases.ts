@@ -306,6 +306,29 @@ const TLS_BATCHES = prebuilt("1 node, TLS, requests of 12 x 64 KB", { ...MEDIUM,
   ...scaling(25),
 ]);
 
+const REPLICATED_BATCHES = prebuilt("3 nodes, requests of 4 x 64 KB", { ...MEDIUM, nodes: 3 }, [
+  ["MB/s"],
+  ["CPU s/GB"],
+  ...scaling(30),
+]);
+const ONE_AT_A_TIME = paced("3 nodes, one request at a time", null, [
+  withinFloor("median, ms", 1.3),
+  withinFloor("CPU ms per request", 1.7),
+]);
+
+/** Repeats a case with the threads that a host with four cores has by default, which include the peer threads. */
+function withFourThreads({ name, reference: _, ...rest }: Case, { hasPeerTls = false } = {}): Case {
+  const settings = [
+    "num.network.threads=4",
+    ...(hasPeerTls ? ["chronik.cluster.secret=the-secret-of-a-benchmark"] : []),
+  ];
+  return {
+    ...rest,
+    name: `${name}, four threads${hasPeerTls ? ", TLS between the nodes" : ""}`,
+    ownCluster: { settings },
+  };
+}
+
 export const CASES: readonly Case[] = [
   // A JVM compiles a method after a number of calls, so the cases with the most requests warm it up for the others.
   fanOut("1 node, fan-out to 5 consumers, plaintext", { hasTls: false, cpuRatioMax: 1 }),
@@ -321,10 +344,7 @@ export const CASES: readonly Case[] = [
   { ...SMALL_BATCHES, variant: TMPFS_JOURNAL },
   ...CODECS.map(json),
   // A cold JVM cannot sustain the fixed rates, so the case that waits for each response goes first.
-  paced("3 nodes, one request at a time", null, [
-    withinFloor("median, ms", 1.3),
-    withinFloor("CPU ms per request", 1.7),
-  ]),
+  ONE_AT_A_TIME,
   paced("3 nodes, 2,000 requests/s", 2000, [withinFloor("median, ms", 2), withinFloor("p99, ms", 2)]),
   {
     ...paced("3 nodes, 500 requests/s", 500, [
@@ -334,7 +354,10 @@ export const CASES: readonly Case[] = [
     ]),
     suite: "general",
   },
-  prebuilt("3 nodes, requests of 4 x 64 KB", { ...MEDIUM, nodes: 3 }, [["MB/s"], ["CPU s/GB"], ...scaling(30)]),
+  REPLICATED_BATCHES,
+  withFourThreads(REPLICATED_BATCHES),
+  withFourThreads(REPLICATED_BATCHES, { hasPeerTls: true }),
+  withFourThreads({ ...ONE_AT_A_TIME, lines: [["median, ms"], ["CPU ms per request"]] }),
   producerPerformance(50_000),
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000),
   IDLE,
