@@ -49,6 +49,11 @@ describe("folding", () => {
     expect(reference(DATA)).toBe(before);
   });
 
+  test.each([["x".repeat(7000)], [new Uint16Array(DATA.buffer, 0, 7000)], [new DataView(DATA.buffer, 0, 9)]])(
+    "is not applied to other types of input (%#)",
+    (input) => expect(crc32c(input as never)).toBe(reference(input as never)),
+  );
+
   test("is not required: a runtime without WebAssembly gets the same CRC", () => {
     const program = `import { crc32c } from "@chronik/crc32c";
       console.log(typeof WebAssembly, crc32c(new Uint8Array(100_000).fill(7)));`;

@@ -30,7 +30,8 @@ let checksumLong: Crc32c | undefined;
  * @returns An unsigned 32-bit integer.
  */
 export function crc32c(bytes: Uint8Array, seed = 0): number {
-  if (bytes.length < FOLDING_BYTES_MIN) return checksum(bytes, seed >>> 0);
+  // Plain JavaScript can pass the other inputs of `zlib.crc32c`, such as a string.
+  if (bytes.length < FOLDING_BYTES_MIN || !(bytes instanceof Uint8Array)) return checksum(bytes, seed >>> 0);
   checksumLong ??= foldingIfAvailable();
   return checksumLong(bytes, seed >>> 0);
 }

@@ -376,7 +376,8 @@ const NODE = {
     doc:
       "The maximum number of threads that serve client connections. With 0, the event loop serves them. If it is not " +
       "set, a node has one per core, up to 8, and none on a single core or in `startNode()`. Whatever the " +
-      "setting, a node has at most one per 240 MiB of memory, and none below 512 MiB.",
+      "setting, a node has at most one per 240 MiB of memory, and none below 512 MiB. With four or more, " +
+      "two further threads serve the connections between nodes.",
   }),
   "queued.max.request.bytes": longConfig({
     default: -1,

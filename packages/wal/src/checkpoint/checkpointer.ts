@@ -256,7 +256,7 @@ export class Checkpointer {
 
   /**
    * The file is only for Kafka's tools, since recovery takes the epochs from the checkpoint. Like an index, it is never
-   * synced, which would triple the syncs of a log that has a new leader. On a full disk, it keeps its older contents.
+   * synced, which would triple the syncs of a log that has a new leader. On a full disk, it may be incomplete.
    */
   #writeEpochs(record: LogRecord): void {
     const { log } = record;

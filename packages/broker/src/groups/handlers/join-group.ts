@@ -2,6 +2,7 @@ import { joinGroup } from "@chronik/kafka-protocol";
 import { type Handler, handler } from "../../requests/index.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 import type { JoinResult } from "../group-messages.ts";
+import { untilClosed } from "./until-closed.ts";
 
 /**
  * JoinGroup (key 11).
@@ -26,7 +27,8 @@ export function joinGroupHandler(groups: GroupCoordinator): Handler<typeof joinG
       knowsMemberIdRequired: apiVersion >= 4,
       knowsSkipAssignment: apiVersion >= 9,
     };
-    groups.join(join, (result) => respond(toResponse(result, apiVersion)));
+    const finish = untilClosed<typeof joinGroup>(context, respond);
+    groups.join(join, (result) => finish(toResponse(result, apiVersion)));
   });
 }
 

@@ -2,6 +2,7 @@ import { errorCodes, syncGroup } from "@chronik/kafka-protocol";
 import { type Handler, handler } from "../../requests/index.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 import { failedSync } from "../group-messages.ts";
+import { untilClosed } from "./until-closed.ts";
 
 /**
  * SyncGroup (key 14).
@@ -13,9 +14,9 @@ import { failedSync } from "../group-messages.ts";
  * INCONSISTENT_GROUP_PROTOCOL (KIP-559).
  */
 export function syncGroupHandler(groups: GroupCoordinator): Handler<typeof syncGroup> {
-  return handler(syncGroup, (request, { apiVersion }, respond) => {
+  return handler(syncGroup, (request, context, respond) => {
     const hasProtocol = request.protocolType !== null && request.protocolName !== null;
-    if (apiVersion >= 5 && !hasProtocol) respond(failedSync(errorCodes.INCONSISTENT_GROUP_PROTOCOL));
-    else groups.sync(request, respond);
+    if (context.apiVersion >= 5 && !hasProtocol) respond(failedSync(errorCodes.INCONSISTENT_GROUP_PROTOCOL));
+    else groups.sync(request, untilClosed<typeof syncGroup>(context, respond));
   });
 }

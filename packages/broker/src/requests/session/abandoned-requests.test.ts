@@ -1,4 +1,4 @@
-import { describeGroups, fetch, joinGroup, metadata, offsetCommit } from "@chronik/kafka-protocol";
+import { describeGroups, fetch, joinGroup, metadata, offsetCommit, syncGroup } from "@chronik/kafka-protocol";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { InterceptedRequest } from "../../ports.ts";
 import { SimClient } from "../../testing/sim-client.ts";
@@ -25,33 +25,49 @@ function fetchFrom(fetchOffset: number, session = { sessionId: 0, sessionEpoch: 
   return { maxWaitMs: 600_000, minBytes: 1, topics, ...session };
 }
 
-describe("a request whose connection has closed is charged until", () => {
-  const join = {
-    groupId: "g",
-    sessionTimeoutMs: 10_000,
-    rebalanceTimeoutMs: 10_000,
-    memberId: "",
-    protocolType: "consumer",
-    protocols: [{ name: "range", metadata: new Uint8Array(50_000) }],
-  };
+const join = {
+  groupId: "g",
+  sessionTimeoutMs: 10_000,
+  rebalanceTimeoutMs: 10_000,
+  memberId: "",
+  protocolType: "consumer",
+  protocols: [{ name: "range", metadata: new Uint8Array(50_000) }],
+};
 
-  function setUpGroups() {
-    const rig = setUp();
-    rig.client.createTopic("__consumer_offsets");
-    rig.sim.eventually(() => rig.client.ask(joinGroup, join, { version: 3 })!.errorCode === 0);
-    return rig;
-  }
+function setUpGroups() {
+  const rig = setUp();
+  rig.client.createTopic("__consumer_offsets");
+  rig.sim.eventually(() => rig.client.ask(joinGroup, join, { version: 3 })!.errorCode === 0);
+  return rig;
+}
 
-  it("its rebalance ends", () => {
+describe("a request that waits for a rebalance is released when its connection closes", () => {
+  it("JoinGroup", () => {
     const { sim, connection, pool } = setUpGroups();
-    connection.send(joinGroup, join, 3);
-    connection.close();
+    const pending = connection.send(joinGroup, join, 3);
     sim.advance(1000);
-    expect(pool.used).toBeGreaterThan(50_000);
-    sim.until(() => pool.used === 0);
-    expect(pool.inFlightBytes).toBe(0);
+    expect([pending.settled, pool.used > 50_000]).toEqual([false, true]);
+    connection.close();
+    expect(pool).toMatchObject({ used: 0, inFlightBytes: 0 });
+    sim.advance(30_000);
+    expect(pool).toMatchObject({ used: 0, inFlightBytes: 0 });
   });
 
+  it("SyncGroup", () => {
+    const { sim, connection, pool } = setUpGroups();
+    // The first member never rejoins, so the first of these two becomes the leader.
+    const joins = [new SimConnection(sim), connection].map((each) => each.send(joinGroup, join, 3));
+    sim.until(() => joins.every(({ settled }) => settled));
+    const { memberId, generationId } = joins[1]!.response!;
+    const pending = connection.send(syncGroup, { groupId: "g", memberId, generationId, assignments: [] }, 2);
+    sim.advance(1000);
+    expect([pending.settled, pool.used > 0]).toEqual([false, true]);
+    connection.close();
+    expect(pool).toMatchObject({ used: 0, inFlightBytes: 0 });
+  });
+});
+
+describe("a request whose connection has closed is charged until", () => {
   it("its offsets are committed", () => {
     const { sim, connection, pool } = setUpGroups();
     const topics = [{ name: "t", partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: null }] }];

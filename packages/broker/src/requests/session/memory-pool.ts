@@ -13,7 +13,7 @@
  */
 import type { TimerHandle } from "@chronik/wal";
 import type { Timers } from "../../ports.ts";
-import { RequestGrants, TICK_MS } from "./request-grants.ts";
+import { type Sender as GrantSender, RequestGrants, TICK_MS } from "./request-grants.ts";
 
 /** The share of the limit at which a pool is full. The rest is the reserve. */
 const SHARE_FULL = 7 / 8;
@@ -183,14 +183,7 @@ const REQUEST_BYTES_PER_TURN = 1024 * 1024;
 const SENDER_PROGRESS_BYTES = 64 * 1024;
 
 /** A connection that sends requests. */
-export interface Sender extends PoolMember {
-  /** Bytes received of an incomplete request. */
-  readonly partialBytes: number;
-  /** Total bytes received. */
-  readonly receivedBytes: number;
-  /** Bytes received in the last read. */
-  readonly readBytes: number;
-}
+export type Sender = PoolMember & GrantSender;
 
 /** `queued.max.request.bytes`: requests, from their first byte until the response is written. */
 export class RequestMemoryPool extends MemoryPool<Sender> {

@@ -15,7 +15,18 @@
  *   full tolerance and need a lower rate. A slow link delivers little at a time, whereas a stall follows a burst.
  * - No more holders are closed than necessary, starting with those whose lag costs the most memory.
  */
-import type { Sender } from "./memory-pool.ts";
+
+/** A connection that sends requests. See `PoolMember` for the last two members. */
+export interface Sender {
+  /** Bytes received of an incomplete request. */
+  readonly partialBytes: number;
+  /** Total bytes received. */
+  readonly receivedBytes: number;
+  /** Bytes received in the last read. */
+  readonly readBytes: number;
+  readonly idleBytes: number;
+  evict(): void;
+}
 
 /** Interval between calls of {@link RequestGrants.tick}. Counting ticks keeps a blocked event loop from causing lag. */
 export const TICK_MS = 10;
