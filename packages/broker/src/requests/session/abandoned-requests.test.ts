@@ -109,6 +109,17 @@ describe("a fetch is released when its connection closes", () => {
   });
 });
 
+it("a finished request is released although its response waits behind a fetch", () => {
+  const { sim, connection, pool } = setUp();
+  const waiting = connection.send(fetch, fetchFrom(1), 11);
+  const large = connection.send(metadata, { topics: Array.from({ length: 100 }, () => ({ name: "t".repeat(200) })) });
+  sim.advance(100);
+  expect([waiting.settled, large.settled, pool.used < 1000]).toEqual([false, false, true]);
+  sim.advance(600_000);
+  expect(large.response).toBeDefined();
+  expect(pool).toMatchObject({ used: 0, inFlightBytes: 0 });
+});
+
 it.each<[string, (request: InterceptedRequest) => void]>([
   ["ignores it", () => {}],
   ["closes the connection", ({ context }) => context.close("test")],

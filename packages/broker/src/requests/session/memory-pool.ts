@@ -185,7 +185,7 @@ const SENDER_PROGRESS_BYTES = 64 * 1024;
 /** A connection that sends requests. */
 export type Sender = PoolMember & GrantSender;
 
-/** `queued.max.request.bytes`: requests, from their first byte until the response is written. */
+/** `queued.max.request.bytes`: requests, from their first byte until the response is ready. */
 export class RequestMemoryPool extends MemoryPool<Sender> {
   /** Bytes of complete requests, which are released without any action by their clients. */
   inFlightBytes = 0;

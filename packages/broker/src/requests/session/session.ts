@@ -68,7 +68,8 @@ export interface SessionOptions {
 
 /** A request's position in the response order. */
 interface Slot {
-  readonly requestBytes: number;
+  /** The bytes that are still charged to the request pool. */
+  requestBytes: number;
   readonly isFetch: boolean;
   /** Null until the response is ready; empty if there is no response. */
   chunks: readonly Uint8Array[] | null;
@@ -433,6 +434,9 @@ export class Session implements FramedSession {
     this.#reader.ready(responseBytes);
     if (this.#slots[0] !== slot) {
       SIMULATION: globalThis.chronikSometimes?.("a response waits for an earlier one");
+      // The earlier request may be a fetch that waits for minutes, during which this charge would block other clients.
+      this.#releaseRequests(slot.requestBytes, 0);
+      slot.requestBytes = 0;
       return;
     }
     if (this.#flushScheduled) return;
@@ -445,7 +449,6 @@ export class Session implements FramedSession {
     this.#flushScheduled = false;
     if (this.#closed) return;
     if (this.#options.isHalted?.()) return this.#close("the node has stopped after a fatal error", true);
-    const { requests } = this.#memory;
     const out: Uint8Array[] = [];
     const borrowers: Slot[] = [];
     let count = 0;
@@ -464,14 +467,18 @@ export class Session implements FramedSession {
       if (slot.afterResponse !== undefined) borrowers.push(slot);
     }
     this.#slots.splice(0, count);
-    this.#inFlightBytes -= requestBytes;
-    requests.inFlightBytes -= requestBytes;
-    const doneBytes = requestBytes + count * LENGTH_BYTES;
-    this.#heldBytes -= doneBytes;
-    requests.release(doneBytes);
+    this.#releaseRequests(requestBytes, count * LENGTH_BYTES);
     this.#reader.written(writtenBytes, out.length === 0 || this.#write(out, borrowers));
     if (closeReason !== undefined) return this.#close(closeReason);
     this.#pump();
+  }
+
+  #releaseRequests(requestBytes: number, lengthBytes: number): void {
+    const { requests } = this.#memory;
+    this.#inFlightBytes -= requestBytes;
+    requests.inFlightBytes -= requestBytes;
+    this.#heldBytes -= requestBytes + lengthBytes;
+    requests.release(requestBytes + lengthBytes);
   }
 
   /** @param borrowers The responses whose chunks lie in reused memory. */
