@@ -1,9 +1,12 @@
 /** @module-tag long */
 
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import type { Logger } from "@chronik/broker";
 import { nodeClock } from "@chronik/common";
 import { type Holder, issue } from "@chronik/credentials/testing";
-import { openListenerGuard, openPeerSecurity } from "@chronik/security";
+import { ListenerTls, openListenerGuard, openPeerSecurity, revocableSockets } from "@chronik/security";
 import { TcpPeerNetwork } from "@chronik/transport-tcp";
 import { BufferPool } from "@chronik/wal/internal";
 import { afterEach, expect, test, vi } from "vitest";
@@ -81,7 +84,8 @@ async function start(nodeId: number, given: Given) {
   };
   const memory = { buffers: new BufferPool(), verified: new VerifiedBatches(), freeBufferBytes: 0 };
   const threads = new ThreadSockets({ security: { follow }, ...memory, logger, start: startWorker });
-  const sockets = given.hasThreads ? threads : security.sockets;
+  const base = given.hasThreads ? threads : security.sockets;
+  const sockets = base && revocableSockets(base, security);
   const network = new TcpPeerNetwork({
     clusterId: "orders",
     nodeId,
@@ -153,6 +157,27 @@ test("peer threads reject what the event loop rejects, until they get other cred
   (await start(1, { holder: node })).security.follow(a.followers[0]!);
   await logged(a.lines, /connected to node 2/);
 });
+
+test.each([false, true])(
+  "a node is disconnected when its CA leaves the truststore (threads: %s)",
+  async (hasThreads) => {
+    using directory = mkdtempDisposableSync(join(tmpdir(), "chronik-trust-"));
+    const file = join(directory.path, "ca.pem");
+    writeFileSync(file, trustedCa.certificate + untrustedCa.certificate);
+    const ssl = "listener.name.controller.ssl.";
+    const more = [`${ssl}truststore.certificates=`, `${ssl}truststore.location=${file}`, `${ssl}truststore.type=PEM`];
+    const opened = vi.spyOn(ListenerTls, "open");
+    const foreign = issue({ subject: ["CN=node"], issuer: untrustedCa });
+    const [a, b] = await dial({ holder: foreign }, { holder: node, hasThreads, more });
+    await logged(a.lines, /connected to node 2/);
+
+    writeFileSync(file, trustedCa.certificate);
+    const tls: ListenerTls = await opened.mock.results.at(-1)!.value;
+    await tls.reload(opened.mock.lastCall![0].security.settings);
+    await logged(b.lines, /refused a connection from .*its certificate is not trusted/);
+    await vi.waitFor(() => expect(a.network.status()[0]!.reachable).toBe(false), 20_000);
+  },
+);
 
 test("the credentials of the nodes are reported again after a listener has reloaded its stores", async () => {
   const { security, guards } = await start(1, { holder: node, more: clientListener(untrustedCa) });

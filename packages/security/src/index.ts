@@ -9,6 +9,7 @@ export { type ListenerSecurity, listenerSecurity } from "./listener-security.ts"
 // Connections between nodes
 export { type PeerCredentials, secureOptionsOf } from "./peers/peer-credentials.ts";
 export { openPeerSecurity, type PeerSecurity, privateSockets } from "./peers/peer-security.ts";
+export { revocableSockets } from "./peers/revocable-sockets.ts";
 export { unprotectedPeerPortWarning } from "./peers/unprotected-peer-port.ts";
 export { checkPrefixedSettings, hasKnownPrefix, type NamedListener } from "./prefixed-settings.ts";
 export { type ParsedUser, parseBootstrapUsers } from "./sasl/bootstrap-users.ts";

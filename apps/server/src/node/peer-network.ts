@@ -1,7 +1,7 @@
 import type { BrokerNode, Logger } from "@chronik/broker";
 import { connectionIncarnation, FEATURE_LEVEL } from "@chronik/broker/internal";
 import { isWildcard } from "@chronik/common";
-import { type ListenerGuard, openPeerSecurity } from "@chronik/security";
+import { type ListenerGuard, openPeerSecurity, revocableSockets } from "@chronik/security";
 import { type LogRecord, type Sockets, TcpPeerNetwork, TransportError } from "@chronik/transport-tcp";
 import type { Buffers } from "@chronik/wal";
 import type { NetworkThreads } from "../adapters/network/network-threads.ts";
@@ -59,10 +59,11 @@ async function openSockets(lifetime: AsyncDisposableStack, options: StartOptions
     );
   const security = await openPeerSecurity({ config, guards, clusterId, logger, isAlone });
   lifetime.defer(() => security.close?.());
-  if (!threads.servesPeers) return security.sockets;
+  if (!threads.servesPeers) return security.sockets && revocableSockets(security.sockets, security);
   const freeBufferBytes = config.memory.freeBufferBytes / 2;
   const sockets = new ThreadSockets({ security, buffers, verified: threads.verified, freeBufferBytes, logger });
-  return lifetime.adopt(sockets, () => sockets.close());
+  lifetime.defer(() => sockets.close());
+  return revocableSockets(sockets, security);
 }
 
 export function createPeerNetwork(

@@ -228,7 +228,7 @@ export class ClientHandshakes {
 }
 
 /** Whether a truststore lacks a CA of an earlier one, or has a new revocation list. */
-function trustsLess(after: SecureContextOptions, before: SecureContextOptions): boolean {
+export function trustsLess(after: SecureContextOptions, before: SecureContextOptions): boolean {
   if (after === before) return false;
   const setOf = (pems: SecureContextOptions["ca"] = []) => new Set([pems].flat().map(String));
   return !setOf(before.ca).isSubsetOf(setOf(after.ca)) || !setOf(after.crl).isSubsetOf(setOf(before.crl));
