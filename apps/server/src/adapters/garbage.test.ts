@@ -48,3 +48,22 @@ it("frees new buffers after a few megabytes", async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [...flags, "--eval", program]);
   expect(Number(stdout)).toBeLessThan(10e6);
 }, 120_000);
+
+it("frees the old buffers of an idle thread, even on a node with plenty of memory", async () => {
+  const load = (file: string) => `import(${JSON.stringify(import.meta.resolve(file))})`;
+  // Without the periodic check, the thread never ends: nothing else that it does starts a full collection.
+  const thread = `${load("./garbage.ts")}.then(({ collectGarbagePeriodically, externalBytes }) => {
+    const start = externalBytes();
+    collectGarbagePeriodically();
+    globalThis.kept = new Uint8Array(30e6);
+    gc();
+    globalThis.kept = null;
+    const poll = setInterval(() => externalBytes() - start < 10e6 && (console.log("freed"), clearInterval(poll)), 100);
+  })`;
+  const program = `${load("../node/v8-tuning.ts")}.then(({ tuneV8 }) => {
+    tuneV8("much");
+    new (require("node:worker_threads").Worker)(${JSON.stringify(thread)}, { eval: true });
+  })`;
+  const flags = ["--no-memory-reducer", "--eval", program];
+  expect((await promisify(execFile)(process.execPath, flags, { timeout: 100_000 })).stdout).toBe("freed\n");
+}, 120_000);

@@ -1,8 +1,13 @@
 /** Collects the buffers of a thread sooner than V8 would. */
 import { getHeapStatistics } from "node:v8";
+import { getEnvironmentData } from "node:worker_threads";
 
 const GARBAGE_BYTES_MAX = 16 * 1024 * 1024;
 const NEW_GARBAGE_BYTES_MAX = 2 * 1024 * 1024;
+const SLOW_CHECK_MS = 2000;
+
+/** The key of the environment data that tells threads that the node has plenty of memory. */
+export const HAS_PLENTY_OF_MEMORY = "chronik.hasPlentyOfMemory";
 
 /** Returns the size of this thread's buffers, including uncollected ones. WebAssembly memory does not count. */
 export function externalBytes(): number {
@@ -36,11 +41,11 @@ export function newGarbageCheck(gc: NodeJS.GCFunction): () => void {
 
 /**
  * Wraps the message handler of a worker thread, so that the buffers of a large job are freed before the next job, and
- * do not stay while the thread is idle. Has an effect only if `tuneV8` has given the thread a `gc` function.
+ * do not stay while the thread is idle. Has an effect only if `tuneV8` has been called for a node with little memory.
  */
 export function collectingGarbage<Job>(handle: (job: Job) => void): (job: Job) => void {
   const { gc } = globalThis;
-  if (gc === undefined) return handle;
+  if (gc === undefined || getEnvironmentData(HAS_PLENTY_OF_MEMORY)) return handle;
   const check = garbageCheck(externalBytes, () => {
     gc();
     // The second collection waits until the buffers of the first are freed.
@@ -54,4 +59,15 @@ export function collectingGarbage<Job>(handle: (job: Job) => void): (job: Job) =
     // The target of a weak reference, such as the Snappy decoder's memory, survives until the handler has returned.
     setImmediate(check);
   };
+}
+
+/**
+ * Keeps a long-lived thread small under a light load. Its garbage would otherwise grow for many minutes, and glibc
+ * keeps the peak of each thread for good. A busy thread loses a few milliseconds per check.
+ */
+export function collectGarbagePeriodically(): void {
+  const { gc } = globalThis;
+  if (gc === undefined) return;
+  const measure = (): number => getHeapStatistics().used_heap_size + externalBytes();
+  setInterval(garbageCheck(measure, gc), SLOW_CHECK_MS).unref();
 }

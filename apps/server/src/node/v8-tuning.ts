@@ -1,7 +1,8 @@
 /** The V8 flags of `chronik start`. An embedded node never sets them, because they apply to the whole process. */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { externalBytes, garbageCheck, newGarbageCheck } from "../adapters/garbage.ts";
+import { setEnvironmentData } from "node:worker_threads";
+import { externalBytes, garbageCheck, HAS_PLENTY_OF_MEMORY, newGarbageCheck } from "../adapters/garbage.ts";
 import type { GarbageAllowance } from "../config/memory-shares.ts";
 
 /**
@@ -17,9 +18,10 @@ const GARBAGE_CHECK_MS = 100;
 const NEW_GARBAGE_CHECK_MS = 10;
 
 export function tuneV8(garbage: GarbageAllowance = "much"): void {
-  if (garbage === "much") return setFlagsFromString(COLLECT_LESS_OFTEN);
   // Only the contexts and threads that are created from now on have the `gc` function.
   setFlagsFromString("--expose-gc");
+  setEnvironmentData(HAS_PLENTY_OF_MEMORY, garbage === "much");
+  if (garbage === "much") setFlagsFromString(COLLECT_LESS_OFTEN);
   if (garbage !== "little") return;
   setFlagsFromString(COLLECT_MORE_OFTEN);
   const gc = runInNewContext("gc");

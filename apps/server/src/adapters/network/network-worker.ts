@@ -8,7 +8,7 @@ import { ClientHandshakes, type PortableRules, parseRules } from "@chronik/secur
 import type { VerifiedRead } from "@chronik/wal";
 import { verifyRead } from "@chronik/wal/internal";
 import { nodeBufferPool } from "@chronik/wal/internal/node";
-import { collectingGarbage } from "../garbage.ts";
+import { collectGarbagePeriodically, collectingGarbage } from "../garbage.ts";
 import { ignore, LocalSocket, type ServedConnection } from "./client-socket.ts";
 import { FramingContext } from "./framing-context.ts";
 import { FramingSession } from "./framing-session.ts";
@@ -27,6 +27,7 @@ const context = new FramingContext({ outbox, buffers, logger }, limits);
 /** A window returns after every few megabytes of input, which is often enough to check for garbage. */
 const confirmWindow = collectingGarbage((sizeBytes: number) => context.window.confirm(sizeBytes));
 
+collectGarbagePeriodically();
 parentPort!.on("message", (commands: readonly Command[]) => {
   for (const command of commands) execute(command);
 });

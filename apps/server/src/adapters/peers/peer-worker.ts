@@ -6,7 +6,7 @@ import { secureOptionsOf } from "@chronik/security";
 import { type ByteStream, nodeSockets, secureSockets } from "@chronik/transport-tcp";
 import { NodeStream, secureAcceptor } from "@chronik/transport-tcp/internal";
 import { nodeBufferPool } from "@chronik/wal/internal/node";
-import { collectingGarbage } from "../garbage.ts";
+import { collectGarbagePeriodically, collectingGarbage } from "../garbage.ts";
 import { Outbox } from "../network/outbox.ts";
 import { ReadWindow, WINDOW_BYTES_MAX } from "../network/read-window.ts";
 import { reuseBuffer } from "../network/reuse-buffer.ts";
@@ -35,6 +35,7 @@ const confirmWindow = collectingGarbage((sizeBytes: number) => context.window.co
 let lastAcceptedId = 0;
 let isFinishing = false;
 
+collectGarbagePeriodically();
 parentPort!.on("message", (commands: readonly PeerCommand[]) => {
   for (const command of commands) execute(command);
 });
