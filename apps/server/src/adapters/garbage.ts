@@ -46,11 +46,7 @@ export function newGarbageCheck(gc: NodeJS.GCFunction): () => void {
 export function collectingGarbage<Job>(handle: (job: Job) => void): (job: Job) => void {
   const { gc } = globalThis;
   if (gc === undefined || getEnvironmentData(HAS_PLENTY_OF_MEMORY)) return handle;
-  const check = garbageCheck(externalBytes, () => {
-    gc();
-    // The second collection waits until the buffers of the first are freed.
-    gc();
-  });
+  const check = garbageCheck(externalBytes, () => collectFully(gc));
   const checkNew = newGarbageCheck(gc);
   return (job) => {
     checkNew();
@@ -69,5 +65,12 @@ export function collectGarbagePeriodically(): void {
   const { gc } = globalThis;
   if (gc === undefined) return;
   const measure = (): number => getHeapStatistics().used_heap_size + externalBytes();
-  setInterval(garbageCheck(measure, gc), SLOW_CHECK_MS).unref();
+  const check = garbageCheck(measure, () => collectFully(gc));
+  setInterval(check, SLOW_CHECK_MS).unref();
+}
+
+function collectFully(gc: NodeJS.GCFunction): void {
+  gc();
+  // The second collection waits until the buffers of the first are freed.
+  gc();
 }
