@@ -4,7 +4,7 @@ import { getEnvironmentData } from "node:worker_threads";
 
 const GARBAGE_BYTES_MAX = 16 * 1024 * 1024;
 const NEW_GARBAGE_BYTES_MAX = 2 * 1024 * 1024;
-const SLOW_CHECK_MS = 2000;
+const SLOW_CHECK_MS = 5000;
 
 /** The key of the environment data that tells threads that the node has plenty of memory. */
 export const HAS_PLENTY_OF_MEMORY = "chronik.hasPlentyOfMemory";
