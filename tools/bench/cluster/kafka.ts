@@ -133,6 +133,8 @@ await inTempDir({ name: "bench" }, async (parent, signal) => {
       const directory = join(parent, `${groups.length}`);
       groups.push(await measureCases(own, { ...options, baseline, name, directory, signal }));
       rmSync(directory, { recursive: true });
+      // A whole run is long, and may be killed before it prints the table.
+      console.error(formatTable(own, groups.slice(-1)));
     }
   } finally {
     if (groups.length > 0) report(groups);
