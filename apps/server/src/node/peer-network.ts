@@ -59,7 +59,9 @@ async function openSockets(lifetime: AsyncDisposableStack, options: StartOptions
     );
   const security = await openPeerSecurity({ config, guards, clusterId, logger, isAlone });
   lifetime.defer(() => security.close?.());
-  if (!threads.servesPeers) return security.sockets && revocableSockets(security.sockets, security);
+  // Without TLS, the threads would save the event loop too little to justify their latency.
+  if (security.sockets === undefined) return undefined;
+  if (!threads.servesPeers) return revocableSockets(security.sockets, security);
   const freeBufferBytes = config.memory.freeBufferBytes / 2;
   const sockets = new ThreadSockets({ security, buffers, verified: threads.verified, freeBufferBytes, logger });
   lifetime.defer(() => sockets.close());

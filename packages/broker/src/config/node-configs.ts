@@ -375,9 +375,9 @@ const NODE = {
     min: 0,
     doc:
       "The maximum number of threads that serve client connections. With 0, the event loop serves them. If it is not " +
-      "set, a node has one per core, up to 8, and none on a single core or in `startNode()`. Whatever the " +
-      "setting, a node has at most one per 240 MiB of memory, and none below 512 MiB. With four or more, " +
-      "two further threads serve the connections between nodes.",
+      "set, a node has one per core, up to 8, and none on fewer than four cores or in `startNode()`. Whatever the " +
+      "setting, a node has at most one per 240 MiB of memory, and none below 512 MiB. With four or more, two further " +
+      "threads serve the connections between nodes, if those use TLS.",
   }),
   "queued.max.request.bytes": longConfig({
     default: -1,

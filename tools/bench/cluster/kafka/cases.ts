@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { sumOf } from "../figures.ts";
 import { CODECS, type Codec, JSON_TOPIC, produceCompressed } from "./compressed.ts";
-import { CHRONIK, type Contender, endpointOf, KAFKA, listenerOf, type Variant } from "./contenders.ts";
+import { CHRONIK, type Contender, endpointOf, KAFKA, listenerOf, THREADED, type Variant } from "./contenders.ts";
 import { runFanOut } from "./fan-out.ts";
 import { findLeaders, groupByLeader, type Topic } from "./leaders.ts";
 import type { Figure, Line } from "./lines.ts";
@@ -80,8 +80,8 @@ const UNAFFECTED_BY_IDLE: Line = ["MB/s", ["≥", 0.9, CHRONIK, IDLE_PARTITIONS.
 const withinFloor = (figure: Figure, bound: number): Line => [figure, ["≤", bound, FLOOR]];
 
 /** The event loop's share of the CPU time, and the rate that it would allow on a larger host. */
-function scaling(percentMax: number): Line[] {
-  return [["event loop, % of CPU", ["≤", percentMax]], ["calculated ceiling on 8 cores, MB/s"]];
+function scaling(percentMax: number, subject: string = THREADED): Line[] {
+  return [["event loop, % of CPU", ["≤", percentMax, undefined, subject]], ["calculated ceiling on 8 cores, MB/s"]];
 }
 
 function producingAgainstKafka(cpuRatioMax: number): Line[] {
@@ -306,28 +306,15 @@ const TLS_BATCHES = prebuilt("1 node, TLS, requests of 12 x 64 KB", { ...MEDIUM,
   ...scaling(25),
 ]);
 
-const REPLICATED_BATCHES = prebuilt("3 nodes, requests of 4 x 64 KB", { ...MEDIUM, nodes: 3 }, [
-  ["MB/s"],
-  ["CPU s/GB"],
-  ...scaling(30),
-]);
-const ONE_AT_A_TIME = paced("3 nodes, one request at a time", null, [
-  withinFloor("median, ms", 1.3),
-  withinFloor("CPU ms per request", 1.7),
-]);
-
-/** Repeats a case with the threads that a host with four cores has by default, which include the peer threads. */
-function withFourThreads({ name, reference: _, ...rest }: Case, { hasPeerTls = false } = {}): Case {
-  const settings = [
-    "num.network.threads=4",
-    ...(hasPeerTls ? ["chronik.cluster.secret=the-secret-of-a-benchmark"] : []),
-  ];
-  return {
-    ...rest,
-    name: `${name}, four threads${hasPeerTls ? ", TLS between the nodes" : ""}`,
-    ownCluster: { settings },
-  };
-}
+/** With the threads that a host with four cores has by default, which include the peer threads. */
+const WITH_PEER_THREADS: Case = {
+  ...prebuilt("3 nodes, four threads, TLS between them, requests of 4 x 64 KB", { ...MEDIUM, nodes: 3 }, [
+    ["MB/s"],
+    ["CPU s/GB"],
+    ...scaling(30, CHRONIK),
+  ]),
+  ownCluster: { settings: ["num.network.threads=4", "chronik.cluster.secret=the-secret-of-a-benchmark"] },
+};
 
 export const CASES: readonly Case[] = [
   // A JVM compiles a method after a number of calls, so the cases with the most requests warm it up for the others.
@@ -344,7 +331,10 @@ export const CASES: readonly Case[] = [
   { ...SMALL_BATCHES, variant: TMPFS_JOURNAL },
   ...CODECS.map(json),
   // A cold JVM cannot sustain the fixed rates, so the case that waits for each response goes first.
-  ONE_AT_A_TIME,
+  paced("3 nodes, one request at a time", null, [
+    withinFloor("median, ms", 1.3),
+    withinFloor("CPU ms per request", 1.7),
+  ]),
   paced("3 nodes, 2,000 requests/s", 2000, [withinFloor("median, ms", 2), withinFloor("p99, ms", 2)]),
   {
     ...paced("3 nodes, 500 requests/s", 500, [
@@ -354,10 +344,8 @@ export const CASES: readonly Case[] = [
     ]),
     suite: "general",
   },
-  REPLICATED_BATCHES,
-  withFourThreads(REPLICATED_BATCHES),
-  withFourThreads(REPLICATED_BATCHES, { hasPeerTls: true }),
-  withFourThreads({ ...ONE_AT_A_TIME, lines: [["median, ms"], ["CPU ms per request"]] }),
+  prebuilt("3 nodes, requests of 4 x 64 KB", { ...MEDIUM, nodes: 3 }, [["MB/s"], ["CPU s/GB"], ...scaling(30)]),
+  WITH_PEER_THREADS,
   producerPerformance(50_000),
   openLoop("3 nodes, open loop, 10,000 records/s", 10_000),
   IDLE,

@@ -5,7 +5,7 @@ import type { ITopicConfig } from "kafkajs";
 import type { Command } from "../../../../packages/chaos-cli/src/chronik-command.ts";
 import { createTopics } from "../../../servers/create-topics.ts";
 import type { Case } from "./cases.ts";
-import { BASELINE, type BrokerOptions, CHRONIK, type Contender, startChronik, startKafka } from "./contenders.ts";
+import { BASELINE, type BrokerOptions, CHRONIK, type Contender, startChronik, startKafka, THREADED } from "./contenders.ts";
 import { DISK, FLOOR, measureDisk, startFloor } from "./references.ts";
 import type { Results, Turn, WarmUp } from "./results.ts";
 import { measureCase, type Schedule, type Side } from "./turns.ts";
@@ -16,7 +16,7 @@ const JOURNAL_BYTES_MAX = 2e9;
 const TOPIC_CONFIGS = { "segment.bytes": 2 ** 26, "retention.bytes": 2 ** 26 };
 
 /** The contenders that a run can leave out. */
-export const OPTIONAL = ["kafka", DISK, FLOOR, "variants"] as const;
+export const OPTIONAL = ["kafka", "threads", DISK, FLOOR, "variants"] as const;
 
 export interface MeasureOptions extends Schedule {
   readonly directory: string;
@@ -48,6 +48,10 @@ export async function measureCases(cases: readonly Case[], context: MeasureOptio
   const ownOptions = { ...options, settings: [...settings, ...ownSettings] };
   await using running = new AsyncDisposableStack();
   const brokers = [running.use(await startChronik(CHRONIK, ownOptions))];
+  if (!without.has("threads") && (ownCluster === undefined || cases[0]!.suite === "paths")) {
+    const threaded = [...ownOptions.settings, "num.network.threads=2"];
+    brokers.push(running.use(await startChronik(THREADED, { ...options, settings: threaded })));
+  }
   if (baseline !== undefined) brokers.push(running.use(await startChronik(BASELINE, options, baseline)));
   if (libs !== undefined && ownCluster === undefined && !without.has("kafka")) {
     brokers.push(running.use(await startKafka(libs, options)));

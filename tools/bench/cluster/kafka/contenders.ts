@@ -13,6 +13,8 @@ import { cpuMsOf, mainThreadMsOf, memoryBytesOf, sumOf, watchCompilerThreads } f
 export const CHRONIK = "Chronik";
 /** Another build of Chronik. */
 export const BASELINE = "baseline";
+/** This build with network threads, which a small host lacks by default. */
+export const THREADED = "two threads";
 export const KAFKA = "Apache Kafka";
 
 /** A system under load. Disposing it stops its processes. */

@@ -30,6 +30,6 @@ export const FIGURES = {
 
 export type Figure = keyof typeof FIGURES;
 /** A bound on the figure of the subject, by default Chronik, divided by that of the reference if there is one. */
-export type Target = readonly [relation: "≤" | "≥", bound: number, reference?: string, subject?: string];
+export type Target = readonly [relation: "≤" | "≥", bound: number, reference?: string | undefined, subject?: string];
 /** It is enough to meet one of the targets. */
 export type Line = readonly [figure: Figure, ...targets: Target[]];
