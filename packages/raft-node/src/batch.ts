@@ -47,6 +47,10 @@ export function setFloor(batch: Buffer, floor: number): void {
   batch.writeUIntBE(floor, FLOOR_POSITION, 6);
 }
 
+export function withoutCommands(batch: Buffer): Buffer {
+  return batch.subarray(0, HEADER_BYTES);
+}
+
 export function decodeBatch(data: Uint8Array): { header: BatchHeader; commands: BatchCommand[] } {
   const batch = Buffer.from(data.buffer, data.byteOffset, data.length);
   if (batch[0] !== VERSION) throw new Error(`a log entry has format ${batch[0]}; upgrade @chronik/raft-node`);

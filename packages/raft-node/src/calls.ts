@@ -15,7 +15,9 @@ export class Call<Result = unknown> {
   readonly promise: Promise<Result> = this.#result.promise;
   isSettled = false;
   /** What to report if the call gives up now. */
-  outcome: Outcome = "notApplied";
+  outcome: Outcome;
+  /** What to report if the call turns out to have had no effect. An earlier attempt may have had one. */
+  readonly initialOutcome: Outcome;
   /** What the call is waiting for, if it knows better than the node. */
   waitingFor: string | null = null;
   /** What the caller has to do if the call times out or is aborted. */
@@ -24,7 +26,9 @@ export class Call<Result = unknown> {
   signal: AbortSignal | undefined;
   readonly #onSettled: (call: Call<never>) => void;
 
-  constructor(onSettled: (call: Call<never>) => void) {
+  constructor(onSettled: (call: Call<never>) => void, outcome: Outcome = "notApplied") {
+    this.outcome = outcome;
+    this.initialOutcome = outcome;
     this.#onSettled = onSettled;
   }
 
@@ -79,8 +83,7 @@ export class Calls {
   begin<Result>(options: CallOptions | undefined, method?: { ownKey: string; outcome?: Outcome }): Call<Result> {
     if (options !== undefined) checkCallOptions(options, method === undefined ? [] : [method.ownKey]);
     const signal = options?.signal;
-    const call = new Call<Result>(this.#onSettled);
-    call.outcome = method?.outcome ?? "notApplied";
+    const call = new Call<Result>(this.#onSettled, method?.outcome);
     if (this.#closedBy !== null) call.fail("closed", this.#closedBy.message, this.#closedBy.cause);
     else if (signal?.aborted) abort(call, signal);
     else if (this.#pending.size >= CALLS_MAX) call.fail("overloaded", `${CALLS_MAX} calls are pending; retry later`);

@@ -7,6 +7,7 @@ import { show } from "./checks.ts";
  * - `aborted`: the call's signal was aborted; `cause` is its reason
  * - `overloaded`: too many calls or bytes are pending on this node, or its state machine cannot keep up
  * - `closed`: the node was closed, was removed or has failed
+ * - `notLeader`: the command belongs to a `whileLeader` work whose leadership has ended
  * - `resultUnavailable`: the command was applied, but its result was not kept
  * - `changeRejected`: the membership change is invalid, would leave no reachable majority, or needs lost data
  * - `snapshotFailed`: a snapshot could not be taken, sent or stored; the node continues
@@ -14,6 +15,7 @@ import { show } from "./checks.ts";
  * - `listenFailed`: the address is in use or not local
  * - `peerProblem`: this node or another one is misconfigured, or cannot be authenticated; only in warnings
  * - `changeUnfinished`: this node is still a learner, so `add` or `replace` has to be repeated; only in warnings
+ * - `workFailed`: the work of `whileLeader` threw; only in warnings
  * - `machineSlow`: commands waited for a snapshot, or the state machine has stalled; only in warnings
  * - `storageSlow`: the disk is full, or a write takes longer than `electionTimeoutMs`; only in warnings
  * - `stateLost`: the directory was emptied or restored from a copy, or a majority has lost its data
@@ -26,6 +28,7 @@ export type RaftNodeErrorCode =
   | "aborted"
   | "overloaded"
   | "closed"
+  | "notLeader"
   | "resultUnavailable"
   | "changeRejected"
   | "snapshotFailed"
@@ -33,6 +36,7 @@ export type RaftNodeErrorCode =
   | "listenFailed"
   | "peerProblem"
   | "changeUnfinished"
+  | "workFailed"
   | "machineSlow"
   | "storageSlow"
   | "stateLost"

@@ -5,7 +5,7 @@ import type { MemberInfo, SnapshotInfo } from "./status.ts";
 
 /** The events of a node, with their arguments. */
 export interface RaftNodeEvents {
-  /** The leader has changed. `leader` is null during an election. */
+  /** The leader has changed. `leader` is null during an election. A new leader emits it once its state is current. */
   leader: [change: { readonly leader: NodeId | null; readonly isLeader: boolean; readonly term: number }];
   /** This node has learned of a committed membership. */
   members: [members: readonly MemberInfo[]];

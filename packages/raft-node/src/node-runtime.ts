@@ -15,6 +15,7 @@ import {
   storageFailure,
 } from "./failures.ts";
 import { startHandOver } from "./hand-over.ts";
+import { LeaderWork } from "./leader-work.ts";
 import type { Member, Peer } from "./members.ts";
 import { Membership } from "./membership.ts";
 import type { StepRequest } from "./membership-steps.ts";
@@ -28,7 +29,7 @@ import { Replica } from "./replica.ts";
 import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 import { SnapshotSchedule } from "./snapshots/snapshot-schedule.ts";
 import type { NodeStatus, SnapshotInfo } from "./status.ts";
-import { Submitter } from "./submitter.ts";
+import { type SubmitOptions, Submitter } from "./submitter.ts";
 import { ELECTION_TIMEOUT_TICKS, sleep, waitAtMost } from "./timing.ts";
 import { WatchedLog } from "./watched-log.ts";
 
@@ -48,6 +49,7 @@ export class NodeRuntime {
   readonly discovery: Discovery;
   readonly bootstrap: Bootstrap;
   readonly membership: Membership;
+  readonly leaderWork: LeaderWork;
   /** Replaced once, on the node that creates the group. */
   loop: MessageLoop;
   /** Why the node has stopped. */
@@ -59,6 +61,8 @@ export class NodeRuntime {
   readonly #stopMetrics: () => void;
   readonly #ticker: NodeJS.Timeout;
   #leadership = { leader: NO_NODE, term: 0 };
+  /** As of the last `leader` event. */
+  #announced = this.#leadership;
   #ticks = 0;
   #ticksAsLearner = 0;
   #reportedMembersIndex = 0;
@@ -106,6 +110,7 @@ export class NodeRuntime {
       location: storage.location,
       session,
       replica,
+      term: () => this.#leadership.term,
       onTaken: (times) => this.#schedule.onWritten(times),
     });
     this.bootstrap = new Bootstrap({
@@ -114,6 +119,9 @@ export class NodeRuntime {
       onReady: (voters) => this.#create(voters),
     });
     this.membership = new Membership({ settings, ports, loop, calls, reader, discovery });
+    const submit = async (command: unknown, options: SubmitOptions | undefined, term: number): Promise<unknown> =>
+      this.submitter.submit(command, options, term);
+    this.leaderWork = new LeaderWork({ submit, retryMs: settings.electionTimeoutMs, onWarning });
     this.loop = this.#newLoop();
     this.#stopMetrics = observeNode(() => ({ ...this.status(), ...this.#counters }), settings.meter);
     this.#ticker = setInterval(() => this.#tick(), this.#tickMs);
@@ -121,7 +129,7 @@ export class NodeRuntime {
   }
 
   get isLeader(): boolean {
-    return this.end === null && this.loop.basicStatus().role === "leader";
+    return this.end === null && this.loop.basicStatus().ready;
   }
 
   status(): NodeStatus {
@@ -149,9 +157,8 @@ export class NodeRuntime {
     this.discovery.stop();
     this.loop.stop();
     this.#stopMetrics();
-    if (this.#leadership.leader !== NO_NODE) {
-      this.#events.emit("leader", { leader: null, isLeader: false, term: this.#leadership.term });
-    }
+    this.leaderWork.stop();
+    this.#announce(NO_NODE, this.#leadership.term);
     this.#releasing = this.#release();
     return this.#releasing;
   }
@@ -280,13 +287,21 @@ export class NodeRuntime {
     }
   }
 
-  #onLeadership({ leader, term }: Leadership): void {
-    const before = this.#leadership;
-    if (leader === before.leader && (term === before.term || leader === NO_NODE)) return;
-    this.#leadership = { leader, term };
-    if (leader !== NO_NODE) this.#counters.leaderChanges++;
-    this.submitter.resend();
-    this.reader.flushSoon();
+  #onLeadership({ leader, term, ready }: Leadership): void {
+    if (isChange(this.#leadership, leader, term)) {
+      this.#leadership = { leader, term };
+      if (leader !== NO_NODE) this.#counters.leaderChanges++;
+      this.submitter.resend();
+      this.reader.flushSoon();
+    }
+    // Until its state has every committed command, a new leader would repeat work that its predecessor has finished.
+    this.#announce(leader === this.ports.storage.storageId && !ready ? NO_NODE : leader, term);
+    this.leaderWork.setTerm(ready ? term : null);
+  }
+
+  #announce(leader: number, term: number): void {
+    if (!isChange(this.#announced, leader, term)) return;
+    this.#announced = { leader, term };
     const isLeader = leader === this.ports.storage.storageId;
     this.#events.emit("leader", { leader: this.discovery.peerOf(leader)?.id ?? null, isLeader, term });
   }
@@ -311,6 +326,7 @@ export class NodeRuntime {
   }
 
   async #handOver(): Promise<void> {
+    this.leaderWork.stop();
     this.calls.close(`node ${this.settings.id} is closed`);
     await this.#waitUntil(() => this.calls.size === 0);
     if (!startHandOver(this.loop)) return;
@@ -345,4 +361,8 @@ export class NodeRuntime {
     const problem = `the node has stopped, but a write to the log in ${storage.location} has not finished`;
     throw new RaftNodeError("timeout", `${problem}. The directory stays locked until it does, or the process exits`);
   }
+}
+
+function isChange(before: Pick<Leadership, "leader" | "term">, leader: number, term: number): boolean {
+  return leader !== before.leader || (term !== before.term && leader !== NO_NODE);
 }

@@ -27,13 +27,13 @@ export interface NodeParts {
 
 export function statusOf(parts: NodeParts): NodeStatus {
   const { settings, ports, loop, discovery, end } = parts;
-  const { leader, term, commit, applied, snapshotIndex } = loop.status();
+  const { leader, term, commit, applied, snapshotIndex, ready } = loop.status();
   const state = stateOf(parts);
   return {
     id: settings.id,
     address: settings.address,
     state,
-    isLeader: state === "leader",
+    isLeader: state === "leader" && ready,
     leader: end === null ? (discovery.peerOf(leader)?.id ?? null) : null,
     term,
     problem: problemOf(parts) ?? describeUnfinishedChange(parts),

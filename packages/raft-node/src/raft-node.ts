@@ -1,6 +1,7 @@
 import { EventEmitter } from "node:events";
 import type { CallOptions } from "./calls.ts";
 import { show } from "./checks.ts";
+import type { Leadership, Work } from "./leader-work.ts";
 import type { NodeId } from "./members.ts";
 import type { RemoveOptions } from "./membership.ts";
 import type { RaftNodeEvents } from "./node-events.ts";
@@ -30,8 +31,8 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
   }
 
   /**
-   * Whether this node believes that it leads. It may already have been replaced, so this is not a lock. It suits work
-   * that one node should usually do, such as submitting a periodic command.
+   * Whether this node believes that it leads, and has applied every command of earlier leaders. It may already have
+   * been replaced, so this is not a lock. Use {@link whileLeader} for the leader's work.
    */
   get isLeader(): boolean {
     return this.#runtime.isLeader;
@@ -55,6 +56,24 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
     } catch (error) {
       return Promise.reject(error);
     }
+  }
+
+  /**
+   * Calls `work` whenever this node has become the leader and its state is current, and at once if it already leads.
+   * The work should end when its `signal` is aborted. If it throws, the node aborts that signal, emits a `workFailed`
+   * warning, and calls it again after an election timeout.
+   *
+   * @returns A function that cancels the work.
+   * @example
+   * ```js
+   * node.whileLeader(async ({ signal, submit }) => {
+   *   for await (const _ of setInterval(1000, null, { signal })) await submit({ expire: true, now: Date.now() });
+   * });
+   * ```
+   */
+  whileLeader(work: (leadership: Leadership<Command, Result>) => unknown): () => void {
+    if (typeof work !== "function") throw new TypeError(`whileLeader takes a function, not ${show(work)}`);
+    return this.#runtime.leaderWork.add(work as Work);
   }
 
   /**

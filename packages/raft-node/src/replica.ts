@@ -1,3 +1,4 @@
+import { inspect } from "node:util";
 import { type BatchCommand, type BatchHeader, decodeBatch } from "./batch.ts";
 import { CommandRejection, isRejection, messageOf, RaftNodeError, rejectionCodeOf } from "./errors.ts";
 import { isThenable, type StateMachine } from "./machine.ts";
@@ -21,6 +22,9 @@ const RESULT_BYTES_MAX = 2 * 1024;
 /** Approximate memory of a log entry without its data. */
 const ENTRY_OVERHEAD_BYTES = 200;
 const SNAPSHOT_VERSION = 1;
+/** How an error shows a command: on one line, with control characters escaped. */
+const COMMAND_FORMAT = { depth: 5, breakLength: Number.POSITIVE_INFINITY, compact: true, maxStringLength: 200 };
+const SHOWN_LENGTH_MAX = 2000;
 
 /** The first record of a snapshot. The kept requests follow, and then the application's records. */
 interface SnapshotHeader {
@@ -37,6 +41,8 @@ export interface BatchListener {
   reject(position: number, error: unknown): void;
   /** The command was applied earlier. */
   settleFrom(position: number, result: KeptResult): void;
+  /** The batch was applied without its commands. */
+  discard(): void;
 }
 
 export interface ReplicaOptions {
@@ -120,6 +126,7 @@ export class Replica {
     const kept = this.sessions.admit(header);
     const listener = onBatch(header, kept !== null);
     if (kept === null) return undefined;
+    if (commands.length === 0) listener?.discard();
     const run = { commands, kept, results: kept.results, listener };
     const waiting = this.#advance(run);
     return waiting && this.#track(this.#finish(run, waiting));
@@ -267,10 +274,12 @@ export class Replica {
 
   #onError(run: Run, cause: unknown): void {
     if (!isRejection(cause)) {
+      const command = inspect(decodeValue(run.commands[run.results.length]!.command), COMMAND_FORMAT);
       const message =
         `apply failed for command ${this.commands}: ${messageOf(cause)}. The command stays in the log, so correct ` +
         "the cause and restart the node. Throw a CommandRejection only for an invalid command that every node " +
-        "rejects, never for a local failure such as a full disk: the nodes would diverge";
+        "rejects, never for a local failure such as a full disk: the nodes would diverge. " +
+        `The command is ${command.slice(0, SHOWN_LENGTH_MAX)}`;
       throw new RaftNodeError("machineFailed", message, { cause });
     }
     const position = run.results.length;

@@ -34,7 +34,7 @@ export interface NodeStatus {
   readonly id: NodeId;
   readonly address: string;
   readonly state: NodeState;
-  /** Whether this node believes that it leads. */
+  /** As `RaftNode.isLeader`. */
   readonly isLeader: boolean;
   /** The leader that this node knows, or null. */
   readonly leader: NodeId | null;

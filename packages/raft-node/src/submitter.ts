@@ -1,5 +1,5 @@
 import { type MessageLoop, NO_NODE } from "@chronik/raft-core";
-import { type BatchCommand, type BatchHeader, encodeBatch, setFloor } from "./batch.ts";
+import { type BatchCommand, type BatchHeader, encodeBatch, setFloor, withoutCommands } from "./batch.ts";
 import type { Call, CallOptions, Calls } from "./calls.ts";
 import { show } from "./checks.ts";
 import { CommandRejection } from "./errors.ts";
@@ -17,6 +17,7 @@ const BATCH_BYTES = MIB / 4;
 /** Further commands wait in the queue while this many bytes or batches are proposed and not yet applied. */
 const PROPOSED_BYTES_MAX = 4 * MIB;
 const PROPOSED_BATCHES_MAX = 32;
+const DEPOSED = "this node no longer leads in the term in which the command was submitted";
 
 /** The options of `submit`. */
 export interface SubmitOptions extends CallOptions {
@@ -38,6 +39,8 @@ export interface SubmitterOptions {
 interface Submission extends BatchCommand {
   readonly bytes: number;
   readonly call: Call;
+  /** If set, the command may enter the log only while this node leads in that term. */
+  readonly term: number | undefined;
 }
 
 interface Batch {
@@ -45,12 +48,17 @@ interface Batch {
   readonly data: Buffer;
   readonly calls: readonly Call[];
   readonly proposedAtTick: number;
+  /** Whether its commands are bound to the term in which it was first proposed. */
+  readonly isBound: boolean;
 }
 
 /**
  * Gets this process's commands into the log, in the order of the calls. The commands of one event loop turn form a
  * batch. A proposal can be lost without notice, so all unapplied batches are proposed again after a change of leader or
  * a timeout. `Sessions` discards the duplicates.
+ *
+ * A batch that is bound to a term is proposed again without its commands. Whichever version is committed first takes
+ * the sequence, so either the commands are applied at the position that their leader gave them, or they never are.
  */
 export class Submitter {
   /**
@@ -82,7 +90,7 @@ export class Submitter {
     return this.#queuedBytes + this.#proposedBytes;
   }
 
-  submit(value: unknown, options: SubmitOptions | undefined): Promise<unknown> {
+  submit(value: unknown, options: SubmitOptions | undefined, term?: number): Promise<unknown> {
     const requestId = encodeRequestId(options?.requestId);
     const encoded = encodeValue(value, "the command");
     const bytes = framedBytes(requestId) + framedBytes(encoded);
@@ -96,8 +104,10 @@ export class Submitter {
     if (this.pendingBytes > 0 && this.pendingBytes + bytes > pendingBytesMax) {
       call.fail("overloaded", `pending commands exceed pendingBytesMax (${pendingBytesMax}); retry later`);
     }
+    this.#failIfDeposed(call, term);
     if (call.isSettled) return call.promise;
-    this.#queue.push({ requestId, command: typeof encoded === "string" ? encoded : Buffer.from(encoded), bytes, call });
+    const command = typeof encoded === "string" ? encoded : Buffer.from(encoded);
+    this.#queue.push({ requestId, command, bytes, call, term });
     this.#queuedBytes += bytes;
     this.#flushSoon();
     return call.promise;
@@ -105,6 +115,7 @@ export class Submitter {
 
   /** Called when proposals may have been lost. Those whose callers have given up are not sent again. */
   resend(): void {
+    for (const { call, term } of this.#queue) this.#failIfDeposed(call, term);
     while (this.#batches[0]?.calls.every(({ isSettled }) => isSettled)) this.#shift();
     this.#unsentSequence = this.#floor();
     this.#ticksWithoutProgress = 0;
@@ -133,6 +144,7 @@ export class Submitter {
     if (this.#batches[0]?.sequence !== sequence) return undefined;
     const { calls } = this.#shift();
     return {
+      discard: () => failDiscarded(calls),
       resolve: (position, result) => calls[position]!.resolve(result),
       reject: (position, error) => calls[position]!.reject(error),
       settleFrom: (position, result) => settleFrom(calls[position]!, result),
@@ -144,8 +156,16 @@ export class Submitter {
     if (own?.session !== this.#options.session) return;
     for (const { sequence, results } of own.batches) {
       if (this.#batches[0]?.sequence !== sequence) continue;
-      for (const [position, call] of this.#shift().calls.entries()) settleFrom(call, results[position]!);
+      const { calls } = this.#shift();
+      if (results.length === 0) failDiscarded(calls);
+      else for (const [position, call] of calls.entries()) settleFrom(call, results[position]!);
     }
+  }
+
+  #failIfDeposed(call: Call, term: number | undefined): void {
+    if (term === undefined) return;
+    const status = this.#options.loop().basicStatus();
+    if (status.role !== "leader" || status.term !== term) call.fail("notLeader", DEPOSED);
   }
 
   #floor(): number {
@@ -183,9 +203,9 @@ export class Submitter {
     if (loop.basicStatus().leader === NO_NODE) return;
     loop.batch(() => {
       for (; this.#unsentSequence < this.#nextSequence; this.#unsentSequence++) {
-        const { data } = this.#batches[this.#unsentSequence - this.#floor()]!;
+        const { data, isBound } = this.#batches[this.#unsentSequence - this.#floor()]!;
         setFloor(data, this.#floor());
-        if (!loop.propose([data]).ok) return;
+        if (!loop.propose([isBound ? withoutCommands(data) : data]).ok) return;
       }
       while (this.#mayPropose() && this.#proposeQueued(loop));
     });
@@ -202,7 +222,10 @@ export class Submitter {
     let bytes = 0;
     let taken = 0;
     while (taken < this.#queue.length && bytes < BATCH_BYTES) {
-      const submission = this.#queue[taken++]!;
+      const submission = this.#queue[taken]!;
+      if (submissions.length > 0 && submission.term !== submissions[0]!.term) break;
+      taken++;
+      this.#failIfDeposed(submission.call, submission.term);
       if (submission.call.isSettled) continue;
       submissions.push(submission);
       bytes += submission.bytes;
@@ -212,8 +235,10 @@ export class Submitter {
       const sequence = this.#nextSequence;
       const data = encodeBatch({ storage, session, sequence, floor: this.#floor() }, submissions, bytes);
       if (!loop.propose([data]).ok) return false;
-      for (const { call } of submissions) call.outcome = "unknown";
-      this.#batches.push({ sequence, data, calls: submissions.map(({ call }) => call), proposedAtTick: this.#ticks });
+      const calls = submissions.map(({ call }) => call);
+      for (const call of calls) call.outcome = "unknown";
+      const isBound = submissions[0]!.term !== undefined;
+      this.#batches.push({ sequence, data, calls, proposedAtTick: this.#ticks, isBound });
       this.#proposedBytes += data.length;
       this.#unsentSequence = ++this.#nextSequence;
     }
@@ -228,6 +253,13 @@ function encodeRequestId(requestId: string | undefined): string {
     return JSON.stringify(requestId);
   }
   throw new TypeError(`requestId must be a string of 1 to ${REQUEST_ID_LENGTH_MAX} characters, not ${show(requestId)}`);
+}
+
+function failDiscarded(calls: readonly Call[]): void {
+  for (const call of calls) {
+    call.outcome = call.initialOutcome;
+    call.fail("notLeader", DEPOSED);
+  }
 }
 
 function settleFrom(call: Call, result: KeptResult): void {

@@ -31,6 +31,7 @@ class Run {
   seen = 0;
   ids = [1, 2, 3];
   #lastId = 3;
+  readonly #working = new WeakSet<object>();
   readonly cluster: TestCluster<Journal>;
   readonly random: SeededRandom;
 
@@ -62,7 +63,25 @@ class Run {
     await sleep(random.below(800));
     cluster.heal();
     for (const each of this.ids) if (cluster.node(each).status().state === "closed") cluster.start(each);
+    this.workOnLeaders();
     await cluster.settle();
+  }
+
+  /** Lets each process submit commands that name its term. They continue for a while after the leadership has ended. */
+  workOnLeaders(): void {
+    for (const node of this.cluster.nodes.filter((each) => !this.#working.has(each))) {
+      this.#working.add(node);
+      node.whileLeader(async ({ signal, term, submit }) => {
+        for (let count = 0, late = 0; late < 3 && !this.isOver; count++, late += Number(signal.aborted)) {
+          const [command, before] = [`term ${term} ${count}`, this.seen];
+          submit(command).then(
+            (position) => this.#record(command, position as number, before),
+            (error) => expected(error).outcome === "notApplied" && this.notApplied.push(command),
+          );
+          await sleep(40);
+        }
+      });
+    }
   }
 
   async #change(id: number, choice: number): Promise<void> {
@@ -130,7 +149,7 @@ class Run {
 }
 
 function expected(error: unknown): RaftNodeError {
-  if (error instanceof RaftNodeError && ["timeout", "closed", "overloaded"].includes(error.code)) return error;
+  if (error instanceof RaftNodeError && ["timeout", "closed", "overloaded", "notLeader"].includes(error.code)) return error;
   throw error;
 }
 
@@ -141,6 +160,7 @@ for (const seed of seeds(24)) {
       const machine = () => (seed % 2 === 0 ? new Journal() : new SlowJournal());
       const { cluster } = await start({ seed, machine, snapshotIntervalCommands: 60 });
       const run = new Run(cluster, seed);
+      run.workOnLeaders();
       const clients = Promise.all([1, 2, 3].map((name) => run.client(name)));
       const faults = async () => {
         for (let count = 0; count < 10; count++) await run.fault();
@@ -159,6 +179,9 @@ for (const seed of seeds(24)) {
       expect(run.positions.size).toBeGreaterThan(50);
       expect([...run.positions].filter(([command, position]) => entries[position - 1] !== command)).toEqual([]);
       expect(run.notApplied.filter((command) => entries.includes(command))).toEqual([]);
+      const terms = entries.filter((command) => command.startsWith("term")).map((command) => +command.split(" ")[1]!);
+      expect(new Set(terms).size).toBeGreaterThan(1);
+      expect(terms).toEqual(terms.toSorted((one, other) => one - other));
       const last = new Map<string, string>();
       for (const command of entries) {
         const burst = command.split("/")[0]!;

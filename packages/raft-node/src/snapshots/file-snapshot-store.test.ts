@@ -3,13 +3,15 @@ import type { Replica } from "../replica.ts";
 import { MemoryDisk } from "../testing/memory-disk.ts";
 import { FileSnapshotStore } from "./file-snapshot-store.ts";
 
-test("a transfer that restarts makes no progress until it is further than before", async () => {
+test("a transfer that restarts makes no progress until it is further than before, or has a new leader", async () => {
+  let term = 1;
   const { files } = new MemoryDisk(1).open();
   const store = new FileSnapshotStore({
     files,
     replica: {} as Replica,
     location: "its directory",
     session: 1,
+    term: () => term,
     onTaken() {},
   });
   const progress: number[] = [];
@@ -18,4 +20,7 @@ test("a transfer that restarts makes no progress until it is further than before
     progress.push(store.progress);
   }
   expect(progress).toEqual([10, 20, 20, 20, 30, 40]);
+  term++;
+  await store.receive({ offset: 0, data: Buffer.alloc(10), totalBytes: 30 });
+  expect(store.progress).toBe(50);
 });

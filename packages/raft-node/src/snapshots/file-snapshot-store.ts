@@ -14,6 +14,8 @@ export interface FileSnapshotStoreOptions {
   readonly replica: Replica;
   /** Makes the file names unique. */
   readonly session: number;
+  /** Returns the term of the latest leader. */
+  readonly term: () => number;
   /** Called when a snapshot is written. */
   readonly onTaken: (times: SnapshotTimes) => void;
 }
@@ -29,7 +31,7 @@ export interface SnapshotTimes {
 /** Streams the replica's snapshots to and from files. */
 export class FileSnapshotStore implements SnapshotStore {
   bytesReceived = 0;
-  /** Counts the records restored and the bytes received, except those that a failed transfer had already reached. */
+  /** Counts the records restored and the bytes received, except those that the same leader has sent before. */
   progress = 0;
   /** When a snapshot was last begun, or a record written or restored. */
   lastProgressMs = 0;
@@ -39,6 +41,8 @@ export class FileSnapshotStore implements SnapshotStore {
   #taking: Promise<unknown> | null = null;
   #receiving: SnapshotWriter | null = null;
   #furthestOffset = 0;
+  /** The term in which the last transfer began. */
+  #transferTerm = 0;
   /** Set if the last transfer did not fit on the disk. */
   #shortage: { readonly message: string; readonly atCommands: number } | null = null;
   #fileCount = 0;
@@ -167,6 +171,9 @@ export class FileSnapshotStore implements SnapshotStore {
   async #receive({ offset, data, totalBytes }: SnapshotChunk): Promise<StoredSnapshot | undefined> {
     try {
       if (offset === 0) {
+        const term = this.#options.term();
+        if (term !== this.#transferTerm) this.#furthestOffset = 0;
+        this.#transferTerm = term;
         await this.#discardReceived();
         if (this.#shortage !== null) await this.#requireSpace(totalBytes);
         this.#receiving = await this.#create();
