@@ -22,6 +22,8 @@ const LOSS_WARNING_TICKS = 3 * INTRODUCTION_INTERVAL_TICKS;
 export interface Introduction extends Peer {
   readonly kind: "introduction";
   readonly session: number;
+  /** The version of its state machine. A node that omits it has version 1. */
+  readonly version?: number;
   readonly group: number;
   /** Whether the node has any of the group's log. Until then, it belongs to no group. */
   readonly hasLog: boolean;
@@ -63,7 +65,7 @@ export class Discovery {
   foundGroup: "invited" | "lostDisk" | "removed" | null = null;
   readonly #options: DiscoveryOptions;
   /** Nodes of this group as they introduced themselves, and former members, by storage id. */
-  readonly #contacts = new Map<number, { readonly peer: Peer; readonly atTick: number }>();
+  readonly #contacts = new Map<number, { readonly peer: Peer; readonly atTick: number; readonly version?: number }>();
   readonly #inFlight = new Set<string>();
   readonly #lostDisks = new LostDisks();
   /** The `lostMajority` of the last node with a log that has introduced itself. */
@@ -102,6 +104,12 @@ export class Discovery {
   /** Returns a member or a recent contact, at the address that it last gave. */
   peerOf(storage: number): Peer | undefined {
     return this.#contacts.get(storage)?.peer ?? this.members.find((member) => member.storage === storage);
+  }
+
+  /** Returns the version of a node's state machine, as it last gave it. */
+  versionOf(storage: number): number | null {
+    const { settings, ports } = this.#options;
+    return storage === ports.storage.storageId ? settings.version : (this.#contacts.get(storage)?.version ?? null);
   }
 
   /** Called at the start, and when another configuration takes effect. */
@@ -179,6 +187,7 @@ export class Discovery {
       storage: ports.storage.storageId,
       address: settings.address,
       session: ports.storage.session,
+      version: settings.version,
       group: ports.storage.group.id,
       hasLog: lastIndex > 0 || isBootstrapping(),
       bootstrap: describeBootstrap(settings),
@@ -222,10 +231,10 @@ export class Discovery {
     if (other.hasLog && loop().basicStatus().lastIndex === 0) this.#considerJoining(other, listsThisNode);
     this.#lostDisks.observe(other, other.group === storage.group.id);
     if (other.group !== storage.group.id) return this.#warnOfOtherGroup(other);
-    const { id } = other;
+    const { id, version = 1 } = other;
     // While the known address works, another one is that of a copy of the node's directory.
     const address = ports.network.isConnected(other.storage) ? this.peerOf(other.storage)!.address : other.address;
-    this.#contacts.set(other.storage, { peer: { id, storage: other.storage, address }, atTick: this.#ticks });
+    this.#contacts.set(other.storage, { peer: { id, storage: other.storage, address }, atTick: this.#ticks, version });
     this.#updatePeers();
     if (listsThisNode) this.#memberAtIndex = Math.max(this.#memberAtIndex, other.membersIndex);
     else if (other.areMembersCommitted && other.membersIndex > this.#memberAtIndex) {

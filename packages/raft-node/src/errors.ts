@@ -19,6 +19,7 @@ import { show } from "./checks.ts";
  * - `machineSlow`: commands waited for a snapshot, or the state machine has stalled; only in warnings
  * - `storageSlow`: the disk is full, or a write takes longer than `electionTimeoutMs`; only in warnings
  * - `stateLost`: the directory was emptied or restored from a copy, or a majority has lost its data
+ * - `machineOutdated`: the group or a snapshot has a newer `version` than this node's state machine
  * - `machineFailed`: `apply` or `restore` threw
  * - `storageFailed`: the disk failed, or stored data is corrupt
  * - `internal`: a bug in Chronik
@@ -40,6 +41,7 @@ export type RaftNodeErrorCode =
   | "machineSlow"
   | "storageSlow"
   | "stateLost"
+  | "machineOutdated"
   | "machineFailed"
   | "storageFailed"
   | "internal";

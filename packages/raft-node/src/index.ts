@@ -1,7 +1,7 @@
 export type { CallOptions } from "./calls.ts";
 export { CommandRejection, type Outcome, RaftNodeError, type RaftNodeErrorCode } from "./errors.ts";
 export type { Leadership } from "./leader-work.ts";
-export type { ApplyContext, SnapshotRecords, StateMachine } from "./machine.ts";
+export type { ApplyContext, SnapshotContext, SnapshotRecords, StateMachine } from "./machine.ts";
 export type { NodeId } from "./members.ts";
 export type { RemoveOptions } from "./membership.ts";
 export type { RaftNodeEvents } from "./node-events.ts";

@@ -12,11 +12,27 @@ export interface ApplyContext {
    * be the fencing token of a lock.
    */
   readonly index: number;
+  /** The version that is in effect in the group. Behave as that version of the state machine did. */
+  readonly version: number;
+}
+
+/** Passed to `snapshot` and `restore`. */
+export interface SnapshotContext {
+  /**
+   * The version whose format the records have. Unless `snapshot` reads this as soon as it is called, its records count
+   * as those of the state machine's own version, and nodes with an older one do not restore them.
+   */
+  readonly version: number;
 }
 
 /** The application's replicated state. The node calls one method at a time, and waits for a promise that it returns. */
 // biome-ignore lint/suspicious/noExplicitAny: an untyped state machine takes any command
 export interface StateMachine<Command = any, Result = unknown, Item = any> {
+  /**
+   * The newest version of the commands and snapshots that this code supports, as an integer from 1. Raise it whenever
+   * they change. It takes effect once every member supports it. Default 1.
+   */
+  readonly version?: number | undefined;
   /**
    * Applies a committed command. It must be deterministic: every node must reach the same state and result. Throw a
    * `CommandRejection` to reject the command, before changing anything. Any other error stops the node.
@@ -28,15 +44,34 @@ export interface StateMachine<Command = any, Result = unknown, Item = any> {
    * Returns the state as records. Commands wait on this node until they are written. To write them in the background,
    * capture the state, and return a function that returns the records of what was captured.
    */
-  snapshot(): Awaitable<SnapshotRecords<Item> | (() => Awaitable<SnapshotRecords<Item>>)>;
+  snapshot(context: SnapshotContext): Awaitable<SnapshotRecords<Item> | (() => Awaitable<SnapshotRecords<Item>>)>;
   /**
    * Discards all state, and rebuilds it from the records of some node's snapshot, all of which it must read. Called at
    * every start, and when the node has fallen behind the leader's log.
    */
-  restore(records: AsyncIterable<Item>): Awaitable<unknown>;
+  restore(records: AsyncIterable<Item>, context: SnapshotContext): Awaitable<unknown>;
 }
 
 type Awaitable<Value> = Value | PromiseLike<Value>;
+
+/**
+ * Calls `snapshot`, and returns its result with the version of its records. Code that ignores the version in effect
+ * writes its own format, which an older node would misread.
+ */
+export function captureState(
+  machine: StateMachine,
+  { own, inEffect }: { readonly own: number; readonly inEffect: number },
+): { readonly state: unknown; readonly version: number } {
+  let version: number | undefined;
+  const state = machine.snapshot({
+    get version() {
+      version ??= inEffect;
+      return version;
+    },
+  });
+  version ??= own;
+  return { state, version };
+}
 
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
   return typeof (value as PromiseLike<unknown> | null | undefined)?.then === "function";

@@ -33,6 +33,8 @@ export interface MembershipOptions {
   readonly calls: Calls;
   readonly reader: Reader;
   readonly discovery: Discovery;
+  /** Returns the version of the state machine that is in effect, or null if it is not known yet. */
+  readonly version: () => number | null;
 }
 
 /** The caller's side of a membership change, on any node. See `membership-steps.ts`. */
@@ -113,6 +115,10 @@ export class Membership {
     else if (other.hasLog && other.group !== ports.storage.group.id) {
       const advice = "start it with an empty directory and without bootstrap";
       call.fail("changeRejected", `node ${id} at ${address} belongs to another group; ${advice}`);
+    }
+    const [version, needed] = [other.version ?? 1, this.#options.version() ?? 1];
+    if (version < needed) {
+      call.fail("changeRejected", `node ${id} has version ${version} of the state machine, but the group needs ${needed}`);
     }
     return call.isSettled ? null : other;
   }

@@ -31,6 +31,7 @@ import { SnapshotSchedule } from "./snapshots/snapshot-schedule.ts";
 import type { NodeStatus, SnapshotInfo } from "./status.ts";
 import { type SubmitOptions, Submitter } from "./submitter.ts";
 import { ELECTION_TIMEOUT_TICKS, sleep, waitAtMost } from "./timing.ts";
+import { VersionRaiser } from "./versions.ts";
 import { WatchedLog } from "./watched-log.ts";
 
 /** Maximum memory of the log that is kept before a snapshot. Every snapshot writes it again. */
@@ -57,6 +58,7 @@ export class NodeRuntime {
   readonly backlog = new Backlog();
   readonly #events: NodeEvents;
   readonly #schedule: SnapshotSchedule;
+  readonly #versions: VersionRaiser;
   readonly #counters: Counters = { leaderChanges: 0, snapshots: 0, snapshotFailures: 0 };
   readonly #stopMetrics: () => void;
   readonly #ticker: NodeJS.Timeout;
@@ -118,7 +120,10 @@ export class NodeRuntime {
       initialBytes: () => this.#initialBytes,
       onReady: (voters) => this.#create(voters),
     });
-    this.membership = new Membership({ settings, ports, loop, calls, reader, discovery });
+    const version = (): number | null => this.status().version;
+    this.membership = new Membership({ settings, ports, loop, calls, reader, discovery, version });
+    const inEffect = (): number => replica.version;
+    this.#versions = new VersionRaiser({ ownVersion: settings.version, storage: storageId, inEffect, loop, discovery });
     const submit = async (command: unknown, options: SubmitOptions | undefined, term: number): Promise<unknown> =>
       this.submitter.submit(command, options, term);
     this.leaderWork = new LeaderWork({ submit, retryMs: settings.electionTimeoutMs, onWarning });
@@ -235,6 +240,7 @@ export class NodeRuntime {
     this.reader.flushSoon();
     this.discovery.tick();
     void this.bootstrap.tick();
+    if (this.#ticks % ELECTION_TIMEOUT_TICKS === 0) void this.#versions.check();
     const { configurationIndex, commit, configuration } = this.loop.status();
     const isFinal = configurationIndex <= commit && configuration.votersOutgoing.length === 0;
     if (!isFinal || configurationIndex <= this.#reportedMembersIndex) return;

@@ -36,6 +36,7 @@ export function statusOf(parts: NodeParts): NodeStatus {
     isLeader: state === "leader" && ready,
     leader: end === null ? (discovery.peerOf(leader)?.id ?? null) : null,
     term,
+    version: applied === 0 ? null : parts.replica.version,
     problem: problemOf(parts) ?? describeUnfinishedChange(parts),
     members: memberStatuses(parts),
     commitIndex: commit,
@@ -120,12 +121,13 @@ function stateOf({ ports, loop, bootstrap, end }: NodeParts): NodeState {
   return self === undefined ? "joining" : self.isVoter ? "follower" : "learner";
 }
 
-function memberStatuses({ ports, loop }: NodeParts): MemberStatus[] {
+function memberStatuses({ ports, loop, discovery }: NodeParts): MemberStatus[] {
   const { role, commit, peers, configuration } = loop.status();
   return byId(membersIn(configuration)).map((member) => ({
     ...infoOf(member),
     connected: member.storage === ports.storage.storageId || ports.network.isConnected(member.storage),
     lag: role === "leader" ? Math.max(0, commit - (peers.get(member.storage)?.match ?? commit)) : null,
+    version: discovery.versionOf(member.storage),
   }));
 }
 

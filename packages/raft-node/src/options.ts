@@ -31,6 +31,8 @@ export interface NodeSettings extends Tuning {
   readonly id: NodeId;
   readonly address: string;
   readonly machine: StateMachine;
+  /** The version of the state machine, as of the start. */
+  readonly version: number;
   /** The initial voters by ascending id, or none if this node waits to be added. */
   readonly bootstrap: readonly { readonly id: NodeId; readonly address: string }[];
   /** Throws if this node must not connect to the address. */
@@ -71,4 +73,10 @@ export function checkMachine(machine: StateMachine): StateMachine {
     throw new TypeError(`machine must be an object with the methods apply, snapshot and restore, but ${found}`);
   }
   return machine;
+}
+
+/** @throws RangeError */
+export function versionOf({ version = 1 }: StateMachine): number {
+  if (Number.isInteger(version) && version >= 1 && version < 2 ** 32) return version;
+  throw new RangeError(`the version of the machine must be an integer from 1 to 2^32 - 1, not ${show(version)}`);
 }

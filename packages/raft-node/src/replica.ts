@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
-import { type BatchCommand, type BatchHeader, decodeBatch } from "./batch.ts";
+import { type BatchCommand, type BatchHeader, decodeBatch, decodeVersionEntry } from "./batch.ts";
 import { CommandRejection, isRejection, messageOf, RaftNodeError, rejectionCodeOf } from "./errors.ts";
-import { isThenable, type StateMachine } from "./machine.ts";
+import { captureState, isThenable, type StateMachine } from "./machine.ts";
 import {
   type KeptBatch,
   type KeptRequest,
@@ -21,7 +21,9 @@ const REQUEST_RESULT_BYTES_MAX = 64 * 1024;
 const RESULT_BYTES_MAX = 2 * 1024;
 /** Approximate memory of a log entry without its data. */
 const ENTRY_OVERHEAD_BYTES = 200;
-const SNAPSHOT_VERSION = 1;
+/** The format of a snapshot's header. Format 1 has no `machine`, so a node that does not know versions can read it. */
+const SNAPSHOT_VERSION = 2;
+const FIRST_VERSIONS = { inEffect: 1, ofRecords: 1 };
 /** How an error shows a command: on one line, with control characters escaped. */
 const COMMAND_FORMAT = { depth: 5, breakLength: Number.POSITIVE_INFINITY, compact: true, maxStringLength: 200 };
 const SHOWN_LENGTH_MAX = 2000;
@@ -33,6 +35,8 @@ interface SnapshotHeader {
   readonly intervals: number;
   readonly sessions: readonly Session[];
   readonly requests: number;
+  /** The versions of the state machine. That of the records is never the lower one. */
+  readonly machine?: { readonly inEffect: number; readonly ofRecords: number };
 }
 
 /** Receives the results of one batch of this process. */
@@ -47,6 +51,8 @@ export interface BatchListener {
 
 export interface ReplicaOptions {
   readonly machine: StateMachine;
+  /** The version of the state machine. */
+  readonly version: number;
   readonly snapshotIntervalBytes: number;
   readonly snapshotIntervalCommands: number;
   /** Returns the listener if this process submitted the batch, and it is applied now. */
@@ -89,6 +95,8 @@ export class Replica {
   sessions = new Sessions();
   /** Number of commands that the state includes. */
   commands = 0;
+  /** The version in effect. A new group starts with that of its creator. */
+  version: number;
   readonly #options: ReplicaOptions;
   readonly #holds = new Map<Promise<unknown>, Activity>();
   #running: Activity | null = null;
@@ -100,6 +108,7 @@ export class Replica {
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
+    this.version = options.version;
   }
 
   /** The oldest asynchronous call into the state machine that has not finished. */
@@ -117,6 +126,12 @@ export class Replica {
   /** Applies a log entry. Returns a promise only if it has to wait. */
   apply(data: Uint8Array): Promise<void> | undefined {
     if (this.#holds.size > 0) return this.#track(Promise.all(this.#holds.keys()).then(() => this.apply(data)));
+    const version = decodeVersionEntry(data);
+    if (version !== null) {
+      this.#requireSupport(version, "the group has moved to");
+      this.version = Math.max(this.version, version);
+      return undefined;
+    }
     const { snapshotIntervalBytes, snapshotIntervalCommands, onBatch, onGrowth } = this.#options;
     const { header, commands } = decodeBatch(data);
     const before = this.#intervals;
@@ -135,14 +150,16 @@ export class Replica {
   /** Captures the state. Requires an idle state machine. */
   capture(): Capture {
     const requests = this.#requests.all();
+    const { machine, version: own } = this.#options;
+    const { state, version: ofRecords } = captureState(machine, { own, inEffect: this.version });
     const header: SnapshotHeader = {
-      version: SNAPSHOT_VERSION,
+      ...(ofRecords === 1 ? { version: 1 } : { version: SNAPSHOT_VERSION, machine: { inEffect: this.version, ofRecords } }),
       commands: this.commands,
       intervals: this.#intervals,
       sessions: this.sessions.all(),
       requests: requests.length,
     };
-    return { header: encodeValue(header, "a session"), requests, state: this.#options.machine.snapshot() };
+    return { header: encodeValue(header, "a session"), requests, state };
   }
 
   /** Replaces the state with the records of a snapshot. */
@@ -157,6 +174,13 @@ export class Replica {
     await Promise.allSettled([this.#current, ...this.#holds.keys()]);
   }
 
+  #requireSupport(version: number, subject: string): void {
+    const own = this.#options.version;
+    if (version <= own) return;
+    const problem = `${subject} version ${version} of the state machine, but this node has version ${own}`;
+    throw new RaftNodeError("machineOutdated", `${problem}; start it with the newer code`);
+  }
+
   #track(work: Promise<void>): Promise<void> {
     this.#current = work;
     return work;
@@ -165,13 +189,16 @@ export class Replica {
   async #restore(records: AsyncIterator<unknown>): Promise<void> {
     await Promise.all(this.#holds.keys());
     const header = (await records.next()).value as SnapshotHeader;
-    if (header.version !== SNAPSHOT_VERSION) {
+    if (header.version > SNAPSHOT_VERSION) {
       throw new RaftNodeError("storageFailed", `a snapshot has format ${header.version}; upgrade @chronik/raft-node`);
     }
+    const { inEffect, ofRecords } = header.machine ?? FIRST_VERSIONS;
+    this.#requireSupport(ofRecords, "a snapshot was written by");
     const requests = new RequestResults();
     for (let left = header.requests; left > 0; left--) requests.add((await records.next()).value as KeptRequest);
     if (this.#isStopped) return;
-    await this.#restoreMachine(records);
+    await this.#restoreMachine(records, ofRecords);
+    this.version = inEffect;
     this.sessions = new Sessions(header.sessions);
     this.#requests = requests;
     this.commands = header.commands;
@@ -179,7 +206,7 @@ export class Replica {
     this.#options.onRestored();
   }
 
-  async #restoreMachine(records: AsyncIterator<unknown>): Promise<void> {
+  async #restoreMachine(records: AsyncIterator<unknown>, version: number): Promise<void> {
     // The state machine may catch a read error, or wrap it. Its state is incomplete either way.
     let readError: unknown;
     let hasRead = false;
@@ -190,12 +217,13 @@ export class Replica {
       });
     this.#running = { what: "restore", sinceMs: performance.now() };
     try {
-      await this.#options.machine.restore({
+      const iterable = {
         [Symbol.asyncIterator]() {
           hasRead = true;
           return { next };
         },
-      });
+      };
+      await this.#options.machine.restore(iterable, { version });
       if (readError !== undefined) throw readError;
       if (!(await next()).done) throw new Error("it returned before it had read all records");
     } catch (cause) {
@@ -241,7 +269,7 @@ export class Replica {
     }
     let result: unknown;
     try {
-      result = this.#options.machine.apply(decodeValue(command), { index: ++this.commands });
+      result = this.#options.machine.apply(decodeValue(command), { index: ++this.commands, version: this.version });
     } catch (error) {
       this.#onError(run, error);
       return undefined;

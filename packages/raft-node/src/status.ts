@@ -27,6 +27,8 @@ export interface MemberStatus extends MemberInfo {
   readonly connected: boolean;
   /** On the leader: the number of committed log entries that the member does not have yet. Otherwise null. */
   readonly lag: number | null;
+  /** The `version` of the member's state machine when it last introduced itself to this node, or null. */
+  readonly version: number | null;
 }
 
 /** A node's own view, which may be out of date. The indexes count log entries, each of which is a batch of commands. */
@@ -40,6 +42,8 @@ export interface NodeStatus {
   readonly leader: NodeId | null;
   /** The current term, which increases with each election. */
   readonly term: number;
+  /** The version of the state machine that is in effect, or null until this node has restored its state. */
+  readonly version: number | null;
   /** Why this node cannot serve calls or vote now, or null if it knows of no reason. */
   readonly problem: string | null;
   readonly members: readonly MemberStatus[];

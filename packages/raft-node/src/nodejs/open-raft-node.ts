@@ -6,7 +6,7 @@ import { checkKeys, show } from "../checks.ts";
 import type { StateMachine } from "../machine.ts";
 import { compareIds, type NodeId, nodeIdOf, parseAddress } from "../members.ts";
 import { NodeRuntime } from "../node-runtime.ts";
-import { checkMachine, type NodeSettings, TUNING_KEYS, type TuningOptions, tuningOf } from "../options.ts";
+import { checkMachine, type NodeSettings, TUNING_KEYS, type TuningOptions, tuningOf, versionOf } from "../options.ts";
 import { RaftNode } from "../raft-node.ts";
 import { openDirectory } from "./node-directory.ts";
 import { checkOwnCertificate, type Security, type SecurityOptions, securityOf } from "./security.ts";
@@ -94,7 +94,7 @@ function settingsOf(options: RaftNodeOptions, security: Security): NodeSettings 
     throw new TypeError("meter must be an OpenTelemetry Meter, as returned by getMeter");
   }
   const tuning = { ...tuningOf(options), keepEntries: 10_000 };
-  return { ...tuning, id, address, machine: checkMachine(machine), bootstrap, checkAddress, meter };
+  return { ...tuning, id, address, machine: checkMachine(machine), version: versionOf(machine), bootstrap, checkAddress, meter };
 }
 
 function votersOf(bootstrap: RaftNodeOptions["bootstrap"]): NodeSettings["bootstrap"] {

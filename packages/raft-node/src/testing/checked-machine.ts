@@ -1,5 +1,5 @@
 import { isRejection, messageOf, RaftNodeError } from "../errors.ts";
-import { type ApplyContext, isThenable, type StateMachine } from "../machine.ts";
+import { type ApplyContext, captureState, isThenable, type StateMachine } from "../machine.ts";
 import { iterableOf } from "../snapshots/file-snapshot-store.ts";
 import { sleep } from "../timing.ts";
 import { decodeValue, type Encoded, encodeValue } from "../values.ts";
@@ -7,6 +7,7 @@ import { decodeValue, type Encoded, encodeValue } from "../values.ts";
 const SNAPSHOT_DELAY_MS = 20;
 
 export interface CheckedMachineOptions {
+  readonly version: number;
   /** The index of the command after which the state is saved and restored, or 0. */
   readonly reloadIndex: number;
   /** Whether the node is writing a snapshot, whose capture might not survive a restore. */
@@ -28,29 +29,33 @@ export function checkedMachine(machine: StateMachine, options: CheckedMachineOpt
   const applyAndReload = async (command: unknown, context: ApplyContext): Promise<unknown> => {
     try {
       const result = await machine.apply(command, context);
-      await reload(machine, options);
+      await reload(machine, context.version, options);
       return result;
     } catch (error) {
-      if (isRejection(error)) await reload(machine, options);
+      if (isRejection(error)) await reload(machine, context.version, options);
       throw error;
     }
   };
   return {
     apply: (command, context) =>
       context.index === options.reloadIndex ? applyAndReload(command, context) : machine.apply(command, context),
-    restore: (records) => machine.restore(records),
-    snapshot() {
-      const state = machine.snapshot();
+    restore: (records, context) => machine.restore(records, context),
+    snapshot(context) {
+      const state = machine.snapshot(context);
       return isThenable(state) ? state.then(delay) : delay(state);
     },
   };
 }
 
-async function reload(machine: StateMachine, { isWritingSnapshot, onFailure }: CheckedMachineOptions): Promise<void> {
+async function reload(machine: StateMachine, inEffect: number, options: CheckedMachineOptions): Promise<void> {
+  const { version: own, isWritingSnapshot, onFailure } = options;
   while (isWritingSnapshot()) await sleep(1);
   const records: Encoded[] = [];
+  let version: number;
   try {
-    const state: unknown = await machine.snapshot();
+    const captured = captureState(machine, { own, inEffect });
+    ({ version } = captured);
+    const state: unknown = await captured.state;
     const add = (record: unknown): void => {
       const encoded = encodeValue(record, "a record of the snapshot");
       records.push(typeof encoded === "string" ? encoded : Buffer.from(encoded));
@@ -65,7 +70,7 @@ async function reload(machine: StateMachine, { isWritingSnapshot, onFailure }: C
     for (const record of records) yield decodeValue(record);
   }
   try {
-    await machine.restore(decoded());
+    await machine.restore(decoded(), { version });
   } catch (cause) {
     onFailure(new RaftNodeError("machineFailed", `restore failed: ${messageOf(cause)}`, { cause }));
   }

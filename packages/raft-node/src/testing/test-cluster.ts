@@ -4,7 +4,7 @@ import type { RaftNodeError } from "../errors.ts";
 import type { StateMachine } from "../machine.ts";
 import { parseAddress } from "../members.ts";
 import { NodeRuntime } from "../node-runtime.ts";
-import { checkMachine, TUNING_KEYS, type Tuning, type TuningOptions, tuningOf } from "../options.ts";
+import { checkMachine, TUNING_KEYS, type Tuning, type TuningOptions, tuningOf, versionOf } from "../options.ts";
 import { RaftNode } from "../raft-node.ts";
 import { sleep } from "../timing.ts";
 import { checkedMachine } from "./checked-machine.ts";
@@ -119,7 +119,7 @@ export class TestCluster<Machine extends StateMachine> {
     const address = this.address(id);
     if (this.#running().includes(id)) throw new Error(`node ${id} is running; kill it first`);
     const machine = this.#createMachine(id);
-    checkMachine(machine);
+    const version = versionOf(checkMachine(machine));
     if (this.#running().some((other) => this.machine(other) === machine)) {
       throw new TypeError("machine must create a new state machine for each node");
     }
@@ -133,6 +133,7 @@ export class TestCluster<Machine extends StateMachine> {
     let runtime!: NodeRuntime;
     const applied = [...this.#processes.values()].map((process) => process.runtime.replica.commands);
     const checked = checkedMachine(machine, {
+      version,
       reloadIndex: isRestart ? Math.max(...applied) : 0,
       isWritingSnapshot: () => runtime.end === null && runtime.store.isBusy,
       onFailure: (error) => {
@@ -140,7 +141,7 @@ export class TestCluster<Machine extends StateMachine> {
         else this.#failure ??= error;
       },
     });
-    const settings = { ...tuning, id, address, machine: checked, bootstrap };
+    const settings = { ...tuning, id, address, machine: checked, version, bootstrap };
     const storage = disk.open();
     const ports = { storage, network: this.#network.open(address, storage.storageId), random: this.#random };
     const node: NodeOf<Machine> = new RaftNode((events) => (runtime = new NodeRuntime(settings, ports, events)));

@@ -1,0 +1,47 @@
+/**
+ * The version of the state machine that is in effect in a group. A log entry raises it, so every node applies each
+ * command under the same version. A node whose code is older stops at that entry, or at a snapshot that follows it.
+ */
+import type { MessageLoop } from "@chronik/raft-core";
+import { encodeVersionEntry } from "./batch.ts";
+import type { Discovery } from "./discovery.ts";
+import type { Member } from "./members.ts";
+
+export interface VersionRaiserOptions {
+  /** The version of this node's state machine. */
+  readonly ownVersion: number;
+  readonly storage: number;
+  readonly inEffect: () => number;
+  readonly loop: () => MessageLoop;
+  readonly discovery: Discovery;
+}
+
+/** On the leader, raises the version in effect once every member supports a higher one. */
+export class VersionRaiser {
+  readonly #options: VersionRaiserOptions;
+  #isAsking = false;
+
+  constructor(options: VersionRaiserOptions) {
+    this.#options = options;
+  }
+
+  /** Called periodically. It asks the members each time, because one may have been rolled back since it last said. */
+  async check(): Promise<void> {
+    const { ownVersion, inEffect, loop, discovery } = this.#options;
+    if (this.#isAsking || ownVersion <= inEffect() || !loop().basicStatus().ready) return;
+    this.#isAsking = true;
+    const { members } = discovery;
+    const common = Math.min(ownVersion, ...(await Promise.all(members.map((member) => this.#versionOf(member)))));
+    this.#isAsking = false;
+    // A repeated or late entry has no effect, because the version never falls.
+    if (common > inEffect() && members === discovery.members) loop().propose([encodeVersionEntry(common)]);
+  }
+
+  /** Returns 0 for a member that is down or has lost its directory. The status shows that, and the next check retries. */
+  async #versionOf({ storage }: Member): Promise<number> {
+    const { ownVersion, discovery } = this.#options;
+    if (storage === this.#options.storage) return ownVersion;
+    const other = await discovery.introduce(discovery.peerOf(storage)!.address).catch(() => null);
+    return other?.storage === storage ? (other.version ?? 1) : 0;
+  }
+}
