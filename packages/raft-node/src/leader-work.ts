@@ -86,7 +86,9 @@ export class LeaderWork {
       attempt.abort();
       if (signal.aborted && isEndOfLeadership(cause)) return;
       const next = signal.aborted ? "" : ". It starts again while this node leads";
-      onWarning(new RaftNodeError("workFailed", `the work of whileLeader failed: ${messageOf(cause)}${next}`, { cause }));
+      onWarning(
+        new RaftNodeError("workFailed", `the work of whileLeader failed: ${messageOf(cause)}${next}`, { cause }),
+      );
       if (await elapses(retryMs, signal)) void this.#run(work, signal, term);
     }
   }

@@ -118,7 +118,10 @@ export class Membership {
     }
     const [version, needed] = [other.version ?? 1, this.#options.version() ?? 1];
     if (version < needed) {
-      call.fail("changeRejected", `node ${id} has version ${version} of the state machine, but the group needs ${needed}`);
+      call.fail(
+        "changeRejected",
+        `node ${id} has version ${version} of the state machine, but the group needs ${needed}`,
+      );
     }
     return call.isSettled ? null : other;
   }

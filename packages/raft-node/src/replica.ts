@@ -153,7 +153,9 @@ export class Replica {
     const { machine, version: own } = this.#options;
     const { state, version: ofRecords } = captureState(machine, { own, inEffect: this.version });
     const header: SnapshotHeader = {
-      ...(ofRecords === 1 ? { version: 1 } : { version: SNAPSHOT_VERSION, machine: { inEffect: this.version, ofRecords } }),
+      ...(ofRecords === 1
+        ? { version: 1 }
+        : { version: SNAPSHOT_VERSION, machine: { inEffect: this.version, ofRecords } }),
       commands: this.commands,
       intervals: this.#intervals,
       sessions: this.sessions.all(),

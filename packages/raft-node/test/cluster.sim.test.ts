@@ -149,7 +149,8 @@ class Run {
 }
 
 function expected(error: unknown): RaftNodeError {
-  if (error instanceof RaftNodeError && ["timeout", "closed", "overloaded", "notLeader"].includes(error.code)) return error;
+  if (error instanceof RaftNodeError && ["timeout", "closed", "overloaded", "notLeader"].includes(error.code))
+    return error;
   throw error;
 }
 

@@ -90,7 +90,10 @@ test.each([
     expect(await versionInEffect()).toBe(2);
     await cluster.settle();
     if (where === "its snapshot") await cluster.node(3).snapshot();
-    expect(await deployOutdated(3, 1)).toMatchObject({ code: "machineOutdated", message: expect.stringContaining(message) });
+    expect(await deployOutdated(3, 1)).toMatchObject({
+      code: "machineOutdated",
+      message: expect.stringContaining(message),
+    });
     expect(cluster.machine(3).applied).toEqual([]);
     expect(await deploy(3, 2).submit(null)).toBe(2);
   })(),

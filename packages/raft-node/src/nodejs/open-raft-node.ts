@@ -94,7 +94,16 @@ function settingsOf(options: RaftNodeOptions, security: Security): NodeSettings 
     throw new TypeError("meter must be an OpenTelemetry Meter, as returned by getMeter");
   }
   const tuning = { ...tuningOf(options), keepEntries: 10_000 };
-  return { ...tuning, id, address, machine: checkMachine(machine), version: versionOf(machine), bootstrap, checkAddress, meter };
+  return {
+    ...tuning,
+    id,
+    address,
+    machine: checkMachine(machine),
+    version: versionOf(machine),
+    bootstrap,
+    checkAddress,
+    meter,
+  };
 }
 
 function votersOf(bootstrap: RaftNodeOptions["bootstrap"]): NodeSettings["bootstrap"] {

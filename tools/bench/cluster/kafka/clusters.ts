@@ -5,7 +5,15 @@ import type { ITopicConfig } from "kafkajs";
 import type { Command } from "../../../../packages/chaos-cli/src/chronik-command.ts";
 import { createTopics } from "../../../servers/create-topics.ts";
 import type { Case } from "./cases.ts";
-import { BASELINE, type BrokerOptions, CHRONIK, type Contender, startChronik, startKafka, THREADED } from "./contenders.ts";
+import {
+  BASELINE,
+  type BrokerOptions,
+  CHRONIK,
+  type Contender,
+  startChronik,
+  startKafka,
+  THREADED,
+} from "./contenders.ts";
 import { DISK, FLOOR, measureDisk, startFloor } from "./references.ts";
 import type { Results, Turn, WarmUp } from "./results.ts";
 import { measureCase, type Schedule, type Side } from "./turns.ts";
