@@ -205,8 +205,10 @@ describe("keys from a server", () => {
     reply = { status, body };
     const warnings: string[] = [];
     const logger = { warn: (message: string) => void warnings.push(message) };
+    // Signed first, so that the client shares the first fetch however long signing takes.
+    const message = messageWith(await token());
     const sasl = authenticatorWith({ ...settings, "sasl.oauthbearer.jwks.endpoint.url": url }, logger);
-    const step = await send(sasl.begin("OAUTHBEARER", users), messageWith(await token()));
+    const step = await send(sasl.begin("OAUTHBEARER", users), message);
     expect(step).toMatchObject({
       kind: "refused",
       mayRetry: true,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CASES } from "./cases.ts";
 import { listCaveats } from "./caveats.ts";
-import { KAFKA } from "./contenders.ts";
+import { KAFKA, THREADED } from "./contenders.ts";
 import { plotLatency } from "./latency-plot.ts";
 import type { Turn, WarmUp } from "./results.ts";
 import { formatTable } from "./table.ts";
@@ -30,13 +30,14 @@ const TURNS = [
 ];
 
 test("the table compares each ratio with its target", () => {
-  expect(format(TURNS)).toEqual([
+  const threaded = turn(THROUGHPUT, THREADED, 130, { eventLoopShare: 0.2 });
+  expect(format([...TURNS, threaded])).toEqual([
     `| Case | Figure | Chronik | ${KAFKA} | Reference | Target | Result |`,
     "| --- | --- | --- | --- | --- | --- | --- |",
-    `| ${THROUGHPUT} | MB/s | 140 | 100 | disk: 200 | ${RATE_TARGET} | 1.40 or 0.70, met |`,
-    `| ${THROUGHPUT} | CPU s/GB | 1.00 | 1.00 |  | ≤ 0.5 × ${KAFKA} | 1.00, missed |`,
-    `| ${THROUGHPUT} | event loop, % of CPU | 50 |  |  | ≤ 15 | 50, missed |`,
-    `| ${THROUGHPUT} | calculated ceiling on 8 cores, MB/s | 6000 | 24000 |  |  |  |`,
+    `| ${THROUGHPUT} | MB/s | 140 | 100 | disk: 200; two threads: 130 | ${RATE_TARGET} | 1.40 or 0.70, met |`,
+    `| ${THROUGHPUT} | CPU s/GB | 1.00 | 1.00 | two threads: 1.00 | ≤ 0.5 × ${KAFKA} | 1.00, missed |`,
+    `| ${THROUGHPUT} | event loop, % of CPU | 50 |  | two threads: 20 | two threads ≤ 15 | 20, missed |`,
+    `| ${THROUGHPUT} | calculated ceiling on 8 cores, MB/s | 6000 | 24000 | two threads: 15000 |  |  |`,
     `| ${THROUGHPUT} | collector, % of CPU | 6.00 |  |  | ≤ 5 | 6.00, missed |`,
     `| ${LATENCY} | p99, ms | 25 | 100 |  | ≤ 0.5 × ${KAFKA} | 0.25, met |`,
     `| ${LATENCY} | collector, % of CPU |  |  |  | ≤ 5 | not measured |`,
