@@ -1,3 +1,4 @@
+import { CorruptionError } from "@chronik/wal";
 import { type ProducerExpiry, producerIdsIn } from "./known-producers.ts";
 import type { LeaderHistory } from "./leader-history.ts";
 import type { LogShadow } from "./log-shadow.ts";
@@ -27,8 +28,14 @@ export function watchProducerExpiry(
     const captured = replica.capture();
     if (captured !== null) return producerIdsIn(captured.bytes);
     // Producers also expire while the replica waits for those of its tiered or deleted batches.
-    const active = replica.lacksEarlierProducers ? replica.activeProducers?.() : null;
-    return new Set(active?.map(({ producerId }) => producerId));
+    try {
+      const active = replica.lacksEarlierProducers ? replica.activeProducers?.() : null;
+      return new Set(active?.map(({ producerId }) => producerId));
+    } catch (error) {
+      // Unlike the expiry itself, this check reads the log, which an injected corruption may have quarantined.
+      if (error instanceof CorruptionError) return new Set();
+      throw error;
+    }
   };
   replica.forgetIdleProducers = (limits) => {
     const before = knownIds();
