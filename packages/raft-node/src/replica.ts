@@ -21,7 +21,7 @@ const REQUEST_RESULT_BYTES_MAX = 64 * 1024;
 const RESULT_BYTES_MAX = 2 * 1024;
 /** Approximate memory of a log entry without its data. */
 const ENTRY_OVERHEAD_BYTES = 200;
-/** The format of a snapshot's header. Format 1 has no `machine`, so a node that does not know versions can read it. */
+/** The newest format of a snapshot's header. Version 1 of a state machine writes format 1, which has no `machine`. */
 const SNAPSHOT_VERSION = 2;
 const FIRST_VERSIONS = { inEffect: 1, ofRecords: 1 };
 /** How an error shows a command: on one line, with control characters escaped. */
@@ -95,7 +95,7 @@ export class Replica {
   sessions = new Sessions();
   /** Number of commands that the state includes. */
   commands = 0;
-  /** The version in effect. A new group starts with that of its creator. */
+  /** The state machine's version in effect. A new group starts with the version of the node that creates it. */
   version: number;
   readonly #options: ReplicaOptions;
   readonly #holds = new Map<Promise<unknown>, Activity>();
@@ -191,7 +191,7 @@ export class Replica {
   async #restore(records: AsyncIterator<unknown>): Promise<void> {
     await Promise.all(this.#holds.keys());
     const header = (await records.next()).value as SnapshotHeader;
-    if (header.version > SNAPSHOT_VERSION) {
+    if (header.version !== 1 && header.version !== SNAPSHOT_VERSION) {
       throw new RaftNodeError("storageFailed", `a snapshot has format ${header.version}; upgrade @chronik/raft-node`);
     }
     const { inEffect, ofRecords } = header.machine ?? FIRST_VERSIONS;

@@ -25,7 +25,7 @@ export class VersionRaiser {
     this.#options = options;
   }
 
-  /** Called periodically. It asks the members each time, because one may have been rolled back since it last said. */
+  /** Called periodically. Asks every member again, because one may have been rolled back since its last response. */
   async check(): Promise<void> {
     const { ownVersion, inEffect, loop, discovery } = this.#options;
     if (this.#isAsking || ownVersion <= inEffect() || !loop().basicStatus().ready) return;
