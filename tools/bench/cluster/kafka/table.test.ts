@@ -45,6 +45,11 @@ test("the table compares each ratio with its target", () => {
   ]);
 });
 
+test("the event loop's share is still shown without the node that has threads", () => {
+  const row = `| ${THROUGHPUT} | event loop, % of CPU | 50 |  |  | two threads ≤ 15 | not measured |`;
+  expect(format(TURNS)).toContain(row);
+});
+
 test("a baseline build does not stand in for a missing reference", () => {
   const lines = format([turn(THROUGHPUT, "Chronik", 140), turn(THROUGHPUT, "baseline", 70)]);
   expect(lines[2]).toBe(

@@ -1,7 +1,7 @@
 /* Formats the results as a Markdown table that compares each ratio with its target. */
 import { median } from "../../shared/statistics.ts";
 import type { Case } from "./cases.ts";
-import { BASELINE, CHRONIK, KAFKA } from "./contenders.ts";
+import { BASELINE, CHRONIK, KAFKA, THREADED } from "./contenders.ts";
 import { FIGURES, type Figure, type Line, type Target } from "./lines.ts";
 import type { Results } from "./results.ts";
 import { hasBacklog } from "./rules.ts";
@@ -46,7 +46,7 @@ function rowsOf(name: string, [figure, ...targets]: Line, results: Results): Row
   for (const warmUp of results.warmUps) {
     if (warmUp.case === name && !warmUp.isSettled) figures.set(warmUp.contender, NOT_SETTLED);
   }
-  const lacksVariant = targets.some(([, , , subject]) => subject !== undefined && !figures.has(subject));
+  const lacksVariant = targets.some(([, , , subject = THREADED]) => subject !== THREADED && !figures.has(subject));
   return figures.size === 0 || lacksVariant ? [] : [{ name, figure, figures, targets, backlogged }];
 }
 
