@@ -459,10 +459,12 @@ function brokerOptions(
   };
 }
 
-/** On one core, a thread would only add a hop. More than eight would wait for the event loop. */
+/**
+ * On two cores, threads gain little throughput, and add half to the CPU time and to the latency of a small request. More
+ * than eight would wait for the event loop.
+ */
 function threadsForCores(values: NodeConfigValues): number {
   const cores = Math.floor(availableParallelism() / values["chronik.nodes"]);
-  // On two cores, threads raise no rate, and add half to the CPU time and to the latency of a small request.
   return cores < 4 ? 0 : Math.min(cores, 8);
 }
 
