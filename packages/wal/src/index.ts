@@ -83,6 +83,7 @@ export type {
   DescriptorLoan,
   Disk,
   DiskFile,
+  DiskLock,
   DiskVolume,
   EventLog,
   TimerHandle,

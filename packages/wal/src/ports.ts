@@ -84,6 +84,20 @@ export interface Disk {
    * polled while a write is late. Optional: without it, every late write counts against the device.
    */
   isBacklogged?(): boolean;
+  /**
+   * Locks an existing directory against every other caller, in this process or another, until the lock is released or
+   * the process ends. Returns null if the file system cannot lock it. Optional: without it, you must ensure that a
+   * directory is open only once.
+   *
+   * @throws WalError `folderInUse` if the directory is already locked.
+   */
+  lock?(directory: string): DiskLock | null;
+}
+
+/** The lock on a directory, as {@link Disk.lock} returns it. */
+export interface DiskLock {
+  /** Unlocks the directory. Further calls have no effect. */
+  release(): void;
 }
 
 /** Total and usable size of a file system. */

@@ -26,7 +26,7 @@ import type { SegmentContext } from "./log/segment-context.ts";
 import { DEFAULT_LOG_SETTINGS, type Done } from "./log/types.ts";
 import { WriteBehind } from "./log/write-behind.ts";
 import type { PendingWrite } from "./pending-write.ts";
-import type { EventLog, TimerHandle } from "./ports.ts";
+import type { DiskLock, EventLog, TimerHandle } from "./ports.ts";
 import { removeKept } from "./recovery/kept-batches.ts";
 import { recover } from "./recovery/recover.ts";
 import { keyOf, type PartitionKey } from "./replication/message.ts";
@@ -80,6 +80,7 @@ export class Wal {
   readonly #init: OpenWalOptions;
   readonly #hooks: WalHooks;
   readonly #directory: string;
+  readonly #lock: DiskLock | null | undefined;
   readonly #options: Required<WalOptions>;
   readonly #context: SegmentContext;
   readonly #journal: Journal;
@@ -110,8 +111,9 @@ export class Wal {
   #checkpointTimer: TimerHandle | null = null;
 
   /**
-   * Opens and recovers a WAL directory. Synchronous, intended for startup.
+   * Opens and recovers a WAL directory, and locks it until it is closed. Synchronous, intended for startup.
    *
+   * @throws WalError `folderInUse` if the directory is already open, in this process or another.
    * @throws CorruptionError `journalDamaged` or `checkpointDamaged`. Nothing is changed. Corruption in a single log
    * only quarantines that log.
    * @throws WalError `diskFull` if there is no space for a journal file, or for a copy that a corrupt log needs.
@@ -120,21 +122,30 @@ export class Wal {
    */
   static open(init: OpenWalOptions): Wal {
     checkWalInit(init);
+    const options = walOptions(init.options);
+    const directory = directoryOf(init);
+    let lock: DiskLock | null | undefined;
     try {
-      return new Wal(init);
+      makeDurableDirectory(init.disk, directory);
+      lock = init.disk.lock?.(directory);
+      return new Wal(init, options, lock);
     } catch (error) {
-      throw startFailure(directoryOf(init), error);
+      lock?.release();
+      throw startFailure(directory, error);
     }
   }
 
-  private constructor(init: OpenWalOptions) {
+  private constructor(init: OpenWalOptions, options: Required<WalOptions>, lock: DiskLock | null | undefined) {
     this.#init = init;
-    this.#options = walOptions(init.options);
+    this.#options = options;
+    this.#lock = lock;
     this.#hooks = isolatedHooks(init);
     this.#log = this.#hooks.log ?? (() => {});
     const { disk, framing, wallClock, defer, timers } = init;
     const directory = directoryOf(init);
     this.#directory = directory;
+    if (lock === null)
+      this.#log("warn", "the directory cannot be locked, so a second open would go unnoticed", { directory });
     const allocate = init.allocate ?? ((sizeBytes) => new Uint8Array(sizeBytes));
     const pool = new FilePool(disk, this.#options.filesOpenMax, this.#options.writebackBytes, { syncsNow: true });
     const pageCache = { passedBytes: 0, keptBytes: this.#options.recentBytes };
@@ -156,7 +167,6 @@ export class Wal {
     });
     this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log, bytesMax: this.#options.awaitingFilesBytes });
     this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, this.#hooks.beforeInPlace);
-    makeDurableDirectory(disk, directory);
     const syncs = disk.exists(`${directory}/${JOURNAL_END_FILE}`);
     if (syncs || init.recordsJournalEnd) {
       this.#journalEnd = new JournalEnd({ disk, directory, timers, log: this.#log, syncs });
@@ -369,8 +379,8 @@ export class Wal {
   }
 
   /**
-   * Rejects further operations, makes accepted ones durable, writes a checkpoint, and closes all files. If the
-   * checkpoint exceeds `closingCheckpointMsMax`, the next startup replays the journal instead.
+   * Rejects further operations, makes accepted ones durable, writes a checkpoint, closes all files and releases the
+   * lock. If the checkpoint exceeds `closingCheckpointMsMax`, the next startup replays the journal instead.
    *
    * @param shutdownMarker Latin-1 text that is available as `shutdownMarker` after reopening.
    * @throws WalError `closed` if already called.
@@ -467,6 +477,7 @@ export class Wal {
   #closeLogs(done: () => void): void {
     const close = (): void => {
       for (const { log } of this.#records.values()) this.#attempt("cannot close a log", log, () => log.close());
+      this.#lock?.release();
       done();
     };
     const { writeBehind } = this.#context.pool;

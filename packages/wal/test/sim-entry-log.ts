@@ -28,7 +28,7 @@ export function simEntryLog(
     onPartitionFault: () => changes.notify(),
   });
   const log = wal.partition(KEY) ?? wal.createPartition({ ...KEY, topic: "log" });
-  return { entryLog: new EntryLog({ wal, log, changes }, null), log, wal };
+  return { entryLog: new EntryLog({ wal, log, changes }), log, wal };
 }
 
 export function textOf({ bytes }: { readonly bytes: Uint8Array }): string {

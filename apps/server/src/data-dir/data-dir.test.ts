@@ -220,7 +220,7 @@ describe("the lock", () => {
   it.each(["EPERM", "EIO"])("works on a file system that rejects sockets with %s", async (code) => {
     const { listen } = Server.prototype;
     vi.spyOn(Server.prototype, "listen").mockImplementation(function (this: Server, ...to: unknown[]) {
-      if (!String(to[0]).includes(".lock.")) return listen.apply(this, to as Parameters<typeof listen>);
+      if (!JSON.stringify(to[0]).includes(".lock.")) return listen.apply(this, to as Parameters<typeof listen>);
       process.nextTick(() => this.emit("error", Object.assign(new Error(code), { code })));
       return this;
     });

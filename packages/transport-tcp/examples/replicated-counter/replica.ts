@@ -2,7 +2,7 @@ import { randomInt } from "node:crypto";
 import { resolve } from "node:path";
 import { LogMirror, MessageLoop, NO_NODE, type StateMachine } from "@chronik/raft-core";
 import { type PeerAddress, TcpPeerNetwork } from "@chronik/transport-tcp";
-import { createDurableDirectory, nodePorts, SocketLock } from "@chronik/wal/node";
+import { createDurableDirectory, nodePorts } from "@chronik/wal/node";
 import { DurableRaftLog } from "@chronik/wal/raft";
 
 /** The voters with which the group was created. Never change this list: use `changeMembership` instead. */
@@ -14,11 +14,9 @@ export async function startReplica(
   peers: ReadonlyMap<number, PeerAddress>,
   stateMachine: StateMachine,
 ): Promise<MessageLoop> {
-  // The disk. The lock keeps a second process out of the directory until this one exits.
+  // The disk. The log locks its directory, so a second process cannot open it.
   const directory = resolve(`data/node-${id}`);
   createDurableDirectory(directory);
-  const lock = await SocketLock.acquire(directory, () => new Error(`node ${id} is already running`));
-  if (lock === null) throw new Error(`cannot lock ${directory}; use a local file system and a shorter path`);
   const log = DurableRaftLog.open({
     ...nodePorts,
     directory: resolve(directory, "raft"),

@@ -46,6 +46,12 @@ export interface OpenJournalOptions extends DirectoryOption {
   readonly from?: number | undefined;
   /** Called before anything is written. If it throws, the journal is not opened. Not a stable API. */
   readonly onScanned?: (scan: JournalScan) => void;
+  /**
+   * Whether the owner's lock covers the directory. Not a stable API.
+   *
+   * @internal
+   */
+  readonly isLocked?: boolean;
   /** If omitted, the journal stores every payload. */
   readonly places?: InPlaceWriter;
   /** Called once if the journal fails, before any append's `done` receives the error. */

@@ -4,7 +4,7 @@ import { completeAll, reportFailure } from "../input/callbacks.ts";
 import { requireBytes, requireFunction, requireIntegerIn } from "../input/values.ts";
 import { slice } from "../log/slice.ts";
 import type { PendingWrite } from "../pending-write.ts";
-import type { DiskFile } from "../ports.ts";
+import type { DiskFile, DiskLock } from "../ports.ts";
 import { scanJournalFiles } from "../scrub/journal-scan.ts";
 import type { Corruption } from "../scrub/scan.ts";
 import { makeDurableDirectory } from "../sync-directory.ts";
@@ -55,6 +55,7 @@ export class Journal {
   readonly #encoder: GroupEncoder;
   readonly #delay: CommitDelay;
   readonly #incarnation: number;
+  readonly #lock: DiskLock | null | undefined;
   #state: "open" | "closing" | "closed" | "failed" = "open";
   #failure: WalError | null = null;
   #queue: PendingFrame[] = [];
@@ -78,28 +79,44 @@ export class Journal {
   #isMeasured = false;
 
   /**
-   * Opens a journal, replays it and prepares it for appends. Synchronous, intended for startup.
+   * Opens a journal, replays it and prepares it for appends. The directory is locked until the journal is closed.
+   * Synchronous, intended for startup.
    *
    * @param onFrame Receives each needed frame in order. Frames are known to be durable only once `open` returns, since
    * after a kill the last ones may come from the page cache. If it throws, the journal is not opened.
    * @throws CorruptionError if durable data cannot be read. Nothing is changed.
-   * @throws WalError `diskFull` if there is no space for the first file.
+   * @throws WalError `diskFull` if there is no space for the first file, or `folderInUse` if the directory is
+   * already open.
    */
   static open(init: OpenJournalOptions, onFrame: (frame: JournalFrame) => void): Journal {
     checkJournalInit(init);
     requireFunction("onFrame", onFrame);
-    return new Journal(init, onFrame);
+    const options = journalOptions(init.options);
+    const directory = directoryOf(init);
+    makeDurableDirectory(init.disk, directory);
+    const lock = init.isLocked ? undefined : init.disk.lock?.(directory);
+    try {
+      return new Journal(init, options, lock, onFrame);
+    } catch (error) {
+      lock?.release();
+      throw error;
+    }
   }
 
-  private constructor(init: OpenJournalOptions, onFrame: (frame: JournalFrame) => void) {
+  private constructor(
+    init: OpenJournalOptions,
+    options: JournalOptions,
+    lock: DiskLock | null | undefined,
+    onFrame: (frame: JournalFrame) => void,
+  ) {
     this.#init = init;
-    this.#options = journalOptions(init.options);
+    this.#options = options;
+    this.#lock = lock;
     const { groupBytesMax, fileBytes, commitDelayMsMax } = this.#options;
     this.#delay = new CommitDelay(init.timers, commitDelayMsMax, () => this.#scheduleFlush());
     this.#encoder = new GroupEncoder(Math.min(STAGING_BYTES_MAX, groupBytesMax, fileBytes));
     const { disk, from } = init;
     const directory = directoryOf(init);
-    makeDurableDirectory(disk, directory);
     const scan = scanJournal({ disk, directory, from }, onFrame);
     init.onScanned?.(scan);
     this.#files = new JournalFiles(
@@ -353,7 +370,7 @@ export class Journal {
   }
 
   /**
-   * Makes all accepted appends durable, then closes the files. Later appends are rejected.
+   * Makes all accepted appends durable, then closes the files and releases the lock. Later appends are rejected.
    *
    * @param shutdownMarker A payload that is available as `shutdownMarker` when the journal is reopened.
    * @throws WalError `closed` if already called.
@@ -364,6 +381,7 @@ export class Journal {
     this.requireFit(shutdownMarker.length);
     if (this.#state === "closing" || this.#state === "closed") throw new WalError("closed", "the journal is closed");
     if (this.#state === "failed") {
+      this.#lock?.release();
       this.#init.defer(() => done(this.#failure));
       return;
     }
@@ -372,6 +390,7 @@ export class Journal {
         this.#state = "closed";
         this.#files.close();
       }
+      this.#lock?.release();
       done(error);
     });
     this.#state = "closing";
@@ -391,6 +410,7 @@ export class Journal {
   abandon(): void {
     this.#state = "closed";
     this.#files.close();
+    this.#lock?.release();
   }
 
   /**

@@ -3,7 +3,6 @@ import { isBytes, wrongType } from "../input/values.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
 import type { Done } from "../log/types.ts";
 import { EntryReader, type EntrySource, type FollowOptions } from "./entry-reader.ts";
-import type { SocketLock } from "./socket-lock.ts";
 
 const ENCODER = new TextEncoder();
 
@@ -15,13 +14,11 @@ const ENCODER = new TextEncoder();
 export class EntryLog {
   readonly #source: EntrySource;
   readonly #log: PartitionLog;
-  readonly #lock: SocketLock | null;
   #closing: Promise<void> | null = null;
 
-  constructor(source: EntrySource, lock: SocketLock | null) {
+  constructor(source: EntrySource) {
     this.#source = source;
     this.#log = source.log;
-    this.#lock = lock;
   }
 
   /** The offset of the first entry. */
@@ -125,7 +122,7 @@ export class EntryLog {
 
   /** Makes all appends durable and releases the directory lock. Later appends and reads are rejected. */
   close(): Promise<void> {
-    this.#closing ??= settled((done) => this.#source.wal.close(done)).finally(() => this.#lock?.release());
+    this.#closing ??= settled((done) => this.#source.wal.close(done));
     this.#source.changes.notify();
     return this.#closing;
   }

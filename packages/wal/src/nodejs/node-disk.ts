@@ -1,6 +1,7 @@
-import { systemErrorCode } from "../errors.ts";
+import { systemErrorCode, WalError } from "../errors.ts";
 import { requireFunction } from "../input/values.ts";
-import type { Disk } from "../ports.ts";
+import type { Disk, DiskLock } from "../ports.ts";
+import { lockDirectory } from "./directory-lock.ts";
 import { fsyncDirectory, fsyncDirectoryNow } from "./directory-sync.ts";
 import { files } from "./files.ts";
 import { NodeFile } from "./node-file.ts";
@@ -10,10 +11,11 @@ import { isThreadPoolBacklogged } from "./thread-pool.ts";
 const FLAGS = { create: "wx+", open: "r+", read: "r" } as const;
 
 /** The `Disk` adapter for the local file system. */
-export const nodeDisk: Disk = makeNodeDisk(() => {});
+export const nodeDisk: Disk = { ...makeNodeDisk(() => {}), lock };
 
 /**
- * Creates a `Disk` adapter for the local file system that is fenced by a lock or lease.
+ * Creates a `Disk` adapter for the local file system that is fenced by the caller's lock or lease, and therefore has no
+ * `lock` method.
  *
  * @param requireHeld Throws if ownership was lost. Called before each change and before a sync is reported as done.
  * @param onSynced Called with the duration of each asynchronous file sync.
@@ -46,6 +48,13 @@ export function makeNodeDisk(requireHeld: () => void, onSynced: (tookMs: number)
     isBacklogged: isThreadPoolBacklogged,
     volume: readVolume,
   };
+}
+
+function lock(directory: string): DiskLock | null {
+  return lockDirectory(directory, "open", (owner = "another process") => {
+    const advice = "close the log there, or choose another directory";
+    return new WalError("folderInUse", `${directory} is in use by ${owner}: ${advice}`);
+  });
 }
 
 function list(directory: string): string[] {

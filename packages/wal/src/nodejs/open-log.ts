@@ -14,7 +14,6 @@ import { createDurableDirectory } from "./create-durable-directory.ts";
 import { EntryLog } from "./entry-log.ts";
 import { LogChanges } from "./log-changes.ts";
 import { nodePorts } from "./node-ports.ts";
-import { SocketLock } from "./socket-lock.ts";
 
 /** Key of the only log in the directory. */
 const KEY = { topicId: "0".repeat(32), partition: 0 };
@@ -46,18 +45,7 @@ export async function openLog(directory: string, options: OpenLogOptions = {}): 
   if (existsSync(join(path, "meta.properties"))) {
     throw new WalError("folderInUse", `${path} is the data directory of a broker: choose another directory`);
   }
-  const lock = await SocketLock.acquire(path, (owner = "another process") => {
-    return new WalError(
-      "folderInUse",
-      `${path} is in use by ${owner}: close the log there, or choose another directory`,
-    );
-  });
-  try {
-    return await openLocked(path, lock, checked);
-  } catch (error) {
-    await lock?.release();
-    throw error;
-  }
+  return openChecked(path, checked);
 }
 
 /** Returns a copy, and runs before the directory is created. */
@@ -73,11 +61,7 @@ function checkedOptions(options: OpenLogOptions): OpenLogOptions {
   return { wal: { ...others, ...(wal?.checkpointBytes != null && { checkpointBytes }) }, ...(onEvent && { onEvent }) };
 }
 
-async function openLocked(
-  directory: string,
-  lock: SocketLock | null,
-  { wal: options, onEvent }: OpenLogOptions,
-): Promise<EntryLog> {
+async function openChecked(directory: string, { wal: options, onEvent }: OpenLogOptions): Promise<EntryLog> {
   const changes = new LogChanges();
   const wal = Wal.open({
     ...nodePorts,
@@ -92,7 +76,7 @@ async function openLocked(
   try {
     const log = wal.partition(KEY) ?? (await createLog(wal));
     if (log.fault !== null) throw log.fault;
-    return new EntryLog({ wal, log, changes }, lock);
+    return new EntryLog({ wal, log, changes });
   } catch (error) {
     await new Promise((resolve) => wal.close(resolve));
     throw error;

@@ -79,8 +79,10 @@ export class DurableRaftLog implements RaftLog {
   #closing = false;
 
   /**
-   * Opens the log and reads it into memory. Synchronous, intended for startup. It does not lock the directory.
+   * Opens the log and reads it into memory. The directory is locked until the log is closed. Synchronous, intended for
+   * startup.
    *
+   * @throws WalError `folderInUse` if the directory is already open, in this process or another.
    * @throws CorruptionError if durable data cannot be read. Nothing is changed.
    * @throws RaftLogError if the data is readable but invalid.
    * @throws TypeError if an option is invalid. Nothing is changed.

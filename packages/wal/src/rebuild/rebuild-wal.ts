@@ -17,6 +17,7 @@ import { unusedStrayDirectory } from "../log/log-directories.ts";
 import { moveDirectory, setAside } from "../move.ts";
 import { KEPT_DIRECTORY } from "../recovery/kept-batches.ts";
 import { type LogPlan, ReplayPlan } from "../recovery/replay-plan.ts";
+import { withLock } from "../with-lock.ts";
 import { type JournaledBatch, JournaledTail } from "./journaled-tail.ts";
 import { type RebuildPorts, rebuildLog } from "./rebuild-log.ts";
 
@@ -42,11 +43,11 @@ type FoundLog = Pick<LogPlan, "identity" | "stream"> & { readonly plan?: LogPlan
  * Rebuilds all logs and sets the journal aside. The logs may lack acknowledged records afterward, which the caller must
  * record first. Can be repeated after an interruption.
  *
- * @throws The disk's error, or WalError `diskFull`.
+ * @throws The disk's error, or WalError `diskFull` or `folderInUse`.
  */
 export function rebuildWal(init: RebuildWalInit): RebuiltWal {
   try {
-    return rebuild(init);
+    return withLock(init.disk, init.directory, () => rebuild(init));
   } catch (error) {
     throw startFailure(init.directory, error);
   }

@@ -3,6 +3,7 @@ import { requireSuccession, splitBatches } from "../log/batches.ts";
 import type { CorruptRange } from "../log/corrupt-ranges.ts";
 import type { SegmentState } from "../log/segment-state.ts";
 import type { BatchFraming, Disk, DiskFile } from "../ports.ts";
+import { withLock } from "../with-lock.ts";
 import { openSalvaging } from "./open-salvaging.ts";
 import type { CorruptSegment, DropPlan } from "./plan-drop.ts";
 import { backupPath, checkpointAtRest, restoreDirectory, syncBackups, type TruncationInit } from "./truncate-log.ts";
@@ -19,9 +20,13 @@ const COPY_BYTES = 1024 * 1024;
  *
  * @param fill Returns whole batches that cover exactly the offsets of the range.
  * @returns The backups that were written.
- * @throws WalError `notAtRest`, CorruptionError: see `truncateLog`. Or the disk's error.
+ * @throws WalError `folderInUse` or `notAtRest`, CorruptionError: see `truncateLog`. Or the disk's error.
  */
 export function dropBatches(init: TruncationInit, plan: DropPlan, fill: (range: CorruptRange) => Uint8Array): string[] {
+  return withLock(init.disk, init.directory, () => drop(init, plan, fill));
+}
+
+function drop(init: TruncationInit, plan: DropPlan, fill: (range: CorruptRange) => Uint8Array): string[] {
   const { disk } = init;
   const { entry, replace } = checkpointAtRest(init, plan.log);
   // Only for the corrupt bytes. A read error in the intact ones must fail the repair before it replaces the file.

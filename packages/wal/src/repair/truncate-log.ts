@@ -12,6 +12,7 @@ import { StateSnapshots } from "../log/state-snapshots.ts";
 import { copyFile } from "../move.ts";
 import type { BatchFraming, Disk } from "../ports.ts";
 import { makeDurableDirectory } from "../sync-directory.ts";
+import { withLock } from "../with-lock.ts";
 import type { TruncationPlan } from "./plan-truncation.ts";
 import { markTruncated } from "./truncation-marks.ts";
 
@@ -31,11 +32,15 @@ export interface TruncationInit extends DirectoryOption {
  * the WAL directory. Each file holds that segment's bytes from that position on.
  *
  * @returns The files that were written.
+ * @throws WalError `folderInUse` if the WAL is open.
  * @throws The disk's error. No partial copy is left behind.
  */
 export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, plan: TruncationPlan): string[] {
   checkArguments(init, plan);
-  const { log, lost } = plan;
+  return withLock(init.disk, init.directory, () => backUp(init, plan));
+}
+
+function backUp(init: Omit<TruncationInit, "framing">, { log, lost }: TruncationPlan): string[] {
   const { disk } = init;
   if (lost.length === 0) return [];
   const written: string[] = [];
@@ -60,12 +65,17 @@ export function backUpTruncatedData(init: Omit<TruncationInit, "framing">, plan:
  * Truncates a log as planned by {@link planTruncation} and lifts its quarantine. A crash leaves the log either
  * unchanged or truncated, and the next `Wal.open` sets aside any surplus data.
  *
+ * @throws WalError `folderInUse` if the WAL is open.
  * @throws WalError `notAtRest` if the journal has frames for the log after the checkpoint. Open and close the WAL
  * first.
  * @throws CorruptionError if the checkpoint or the journal is corrupt. Nothing is changed.
  */
 export function truncateLog(init: TruncationInit, plan: TruncationPlan): void {
   checkArguments(init, plan);
+  withLock(init.disk, init.directory, () => applyTruncation(init, plan));
+}
+
+function applyTruncation(init: TruncationInit, plan: TruncationPlan): void {
   const { disk } = init;
   const { log, place, segments } = plan;
   const { entry, replace } = checkpointAtRest(init, log);
