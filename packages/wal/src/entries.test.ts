@@ -27,6 +27,16 @@ test("entries round-trip, and a flipped bit is detected", () => {
   );
 });
 
+test.each([Uint8Array, Buffer])("a small entry does not keep its read buffer alive (%#)", (type) => {
+  const sizes = [0, 100, 100_000];
+  const batches = Buffer.concat(sizes.map((size, offset) => entryBatch({ offset, bytes: new Uint8Array(size) }).bytes));
+  const read = type === Buffer ? batches : new Uint8Array(batches);
+  const [empty, small, large] = Array.from(entriesIn(read), ({ bytes }) => bytes);
+  expect([empty!.buffer.byteLength, small!.buffer.byteLength]).toEqual([0, 100]);
+  expect(small).toBeInstanceOf(type);
+  expect(large!.buffer).toBe(read.buffer);
+});
+
 test("an entry is rejected if the offset after it is not a safe integer", () => {
   const last = { offset: Number.MAX_SAFE_INTEGER - 1, bytes: new Uint8Array(0), timestampMs: 0, leaderEpoch: 0 };
   expect([...entriesIn(entryBatch(last).bytes)].map(({ offset }) => offset)).toEqual([last.offset]);

@@ -25,7 +25,7 @@ export interface LogEntry {
   readonly offset: number;
   /** Milliseconds since the Unix epoch, or −1 if none was given. */
   readonly timestampMs: number;
-  /** A view into the read buffer. */
+  /** The payload. Its `buffer` is at most twice as large, so keeping an entry does not keep its neighbors in memory. */
   readonly bytes: Uint8Array;
 }
 
@@ -75,7 +75,9 @@ export function* entriesIn(batches: Uint8Array): Generator<LogEntry, void, undef
     if (frame === null) throw new RangeError(`no entry at byte ${position} of the buffer`);
     const end = position + frame.sizeBytes;
     if (end > batches.length) throw new RangeError(`the buffer ends within the entry at byte ${position}`);
-    const bytes = batches.subarray(position + HEADER_BYTES, end);
+    const view = batches.subarray(position + HEADER_BYTES, end);
+    // The `slice` of a Buffer does not copy.
+    const bytes = view.length * 2 < view.buffer.byteLength ? Uint8Array.prototype.slice.call(view) : view;
     yield { offset: frame.baseOffset, timestampMs: frame.maxTimestamp, bytes };
     position = end;
   }
