@@ -2,6 +2,7 @@ import { entryBatch, type LogEntry } from "../entries.ts";
 import { isBytes, wrongType } from "../input/values.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
 import type { Done } from "../log/types.ts";
+import { CallQueue } from "./call-queue.ts";
 import { EntryReader, type EntrySource, type FollowOptions } from "./entry-reader.ts";
 
 const ENCODER = new TextEncoder();
@@ -14,11 +15,13 @@ const ENCODER = new TextEncoder();
 export class EntryLog {
   readonly #source: EntrySource;
   readonly #log: PartitionLog;
+  readonly #calls: CallQueue;
   #closing: Promise<void> | null = null;
 
   constructor(source: EntrySource) {
     this.#source = source;
     this.#log = source.log;
+    this.#calls = new CallQueue(source.wal);
   }
 
   /** The offset of the first entry. */
@@ -34,7 +37,8 @@ export class EntryLog {
 
   /**
    * Appends an entry and resolves to its offset once it is durable. Concurrent appends are committed together, in call
-   * order, so there is no need to await each one.
+   * order, so there is no need to await each one. The log stores a prefix of them: an append waits in memory while the
+   * journal is overloaded, and if one is rejected with a `WalError`, so are the later ones that were already called.
    *
    * An array is appended atomically: after a crash, the log has all of its entries or none. They get consecutive
    * offsets and the same timestamp, become visible together, and the result is the first offset. An empty array appends
@@ -43,7 +47,7 @@ export class EntryLog {
    * @param entries A string is stored as UTF-8. Bytes are copied. To store another typed array, pass `new
    * Uint8Array(array.buffer, array.byteOffset, array.byteLength)`.
    * @throws WalError `appendTooLarge` unless the entries fit in one journal file (64 MiB by default), with 28 bytes of
-   * overhead each. After `overloaded` or `diskFull`, try again later.
+   * overhead each. After `diskFull`, try again later.
    */
   append(entries: Uint8Array | string | readonly (Uint8Array | string)[]): Promise<number>;
   append(entries: unknown, extra?: unknown, collection?: unknown): Promise<number> {
@@ -54,21 +58,28 @@ export class EntryLog {
             "encoding other than UTF-8 as a Buffer",
         );
       }
-      const payloads = Array.isArray(entries)
+      let payloads = Array.isArray(entries)
         ? Array.from(entries, (entry, at) => payloadOf(entry, at))
         : [payloadOf(entries, null)];
-      const first = this.#log.logEndOffset;
       const timestampMs = Date.now();
-      const batches = payloads.map((bytes, at) => entryBatch({ offset: first + at, bytes, timestampMs }));
-      const done: Done = (error) => {
-        this.#source.changes.notify();
-        if (error === null) resolve(first);
-        else reject(error);
+      const start = (): void => {
+        const first = this.#log.logEndOffset;
+        const batches = payloads.map((bytes, at) => entryBatch({ offset: first + at, bytes, timestampMs }));
+        const done: Done = (error) => {
+          this.#source.changes.notify();
+          if (error === null) resolve(first);
+          else reject(error);
+        };
+        // One call is one frame of the journal, which recovery replays entirely or not at all.
+        if (batches.length > 0) this.#log.appendAsLeader(batches, done);
+        // This changes nothing, but fails as an append would, and completes after the earlier appends.
+        else this.#log.truncateTo(first, done);
+        // `done` would keep them in memory until the append is durable.
+        payloads = [];
       };
-      // One call is one frame of the journal, which recovery replays entirely or not at all.
-      if (batches.length > 0) this.#log.appendAsLeader(batches, done);
-      // This changes nothing, but fails as an append would, and completes after the earlier appends.
-      else this.#log.truncateTo(first, done);
+      const isStarted = this.#calls.submit({ isAppend: true, start, reject });
+      // The caller may reuse its buffers as soon as this returns.
+      if (!isStarted) payloads = payloads.map((bytes) => new Uint8Array(bytes));
     });
   }
 
@@ -101,7 +112,7 @@ export class EntryLog {
 
   /** Deletes the entries before `offset`. A segment file is removed once all its entries are deleted. */
   deleteBefore(offset: number): Promise<void> {
-    return settled((done) => this.#log.deleteBefore(offset, done));
+    return this.#inOrder((done) => this.#log.deleteBefore(offset, done));
   }
 
   /**
@@ -113,7 +124,7 @@ export class EntryLog {
    * @throws WalError `offsetOutOfRange` if `offset` is below `startOffset`.
    */
   truncateFrom(offset: number): Promise<void> {
-    return settled((done) => {
+    return this.#inOrder((done) => {
       const { logEndOffset } = this.#log;
       this.#log.truncateTo(offset, done);
       if (this.#log.logEndOffset < logEndOffset) this.#source.changes.truncated(this.#log.logEndOffset);
@@ -122,9 +133,19 @@ export class EntryLog {
 
   /** Makes all appends durable and releases the directory lock. Later appends and reads are rejected. */
   close(): Promise<void> {
-    this.#closing ??= settled((done) => this.#source.wal.close(done));
-    this.#source.changes.notify();
+    this.#closing ??= this.#inOrder((done) => {
+      this.#source.wal.close(done);
+      this.#source.changes.notify();
+    });
     return this.#closing;
+  }
+
+  /** Runs an operation after the appends that are waiting. */
+  #inOrder(operation: (done: Done) => void): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const start = (): void => operation((error) => (error === null ? resolve() : reject(error)));
+      this.#calls.submit({ isAppend: false, start, reject });
+    });
   }
 }
 
@@ -146,8 +167,4 @@ function payloadOf(entry: unknown, index: number | null): Uint8Array {
   if (typeof entry === "string") return ENCODER.encode(entry);
   if (isBytes(entry)) return entry;
   throw wrongType(index === null ? "the entry" : `entry ${index} of the array`, "a string or a Uint8Array", entry);
-}
-
-function settled(start: (done: Done) => void): Promise<void> {
-  return new Promise((resolve, reject) => start((error) => (error === null ? resolve() : reject(error))));
 }
