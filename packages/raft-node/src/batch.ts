@@ -4,15 +4,10 @@
  *     1 version | 4 storage id | 6 session | 6 sequence | 6 floor | per command: request id, command
  *
  * The request id and the command are framed values (see `values.ts`). A missing request id is empty.
- *
- * Another kind of entry raises the version of the state machine (see `versions.ts`):
- *
- *     1 the number 2 | 4 version of the state machine
  */
 import { type Encoded, framedEnd, readFramed, writeFramed } from "./values.ts";
 
 const VERSION = 1;
-const VERSION_ENTRY = 2;
 const FLOOR_POSITION = 17;
 const HEADER_BYTES = 23;
 
@@ -72,15 +67,4 @@ export function decodeBatch(data: Uint8Array): { header: BatchHeader; commands: 
     position = framedEnd(batch, middle);
   }
   return { header, commands };
-}
-
-export function encodeVersionEntry(version: number): Buffer {
-  const entry = Buffer.alloc(5, VERSION_ENTRY);
-  entry.writeUInt32BE(version, 1);
-  return entry;
-}
-
-/** Returns null for any other kind of entry. */
-export function decodeVersionEntry(data: Uint8Array): number | null {
-  return data[0] === VERSION_ENTRY ? new DataView(data.buffer, data.byteOffset, data.length).getUint32(1) : null;
 }

@@ -9,6 +9,7 @@
 import { encodeConfiguration, encodeStoredSnapshot, NO_NODE, type StoredSnapshot } from "@chronik/raft-core";
 import { type Discovery, describeBootstrap, INTRODUCTION_INTERVAL_TICKS, type Introduction } from "./discovery.ts";
 import { messageOf, RaftNodeError } from "./errors.ts";
+import type { Joiner } from "./joiner.ts";
 import { type NodeId, type Peer, recordedAddress } from "./members.ts";
 import type { NodeSettings } from "./options.ts";
 import { appendDurably, type Storage } from "./ports.ts";
@@ -23,6 +24,7 @@ export interface BootstrapOptions {
   readonly settings: NodeSettings;
   readonly storage: Storage;
   readonly discovery: Discovery;
+  readonly joiner: Joiner;
   readonly initialBytes: () => number | null;
   readonly onReady: (voters: readonly Peer[]) => void;
   readonly onWarning: (warning: RaftNodeError) => void;
@@ -41,14 +43,14 @@ export class Bootstrap {
 
   /** Whether this node still expects a group to be created with it. */
   get isPending(): boolean {
-    const { settings, storage, discovery } = this.#options;
-    const isUnclaimed = storage.log.lastIndex() === 0 && discovery.foundGroup === null;
+    const { settings, storage, discovery, joiner } = this.#options;
+    const isUnclaimed = storage.log.lastIndex() === 0 && discovery.foundGroup === null && !joiner.hasFoundGroup;
     return isUnclaimed && settings.bootstrap.some(({ id }) => id === settings.id);
   }
 
   async tick(): Promise<void> {
     if (!this.isPending || ++this.#ticks % INTRODUCTION_INTERVAL_TICKS !== 0 || this.#isAsking) return;
-    const { settings, storage, onReady } = this.#options;
+    const { settings, storage, joiner, onReady } = this.#options;
     const self: Peer = { id: settings.id, storage: storage.storageId, address: settings.address };
     this.#isAsking = true;
     const voters = await Promise.all(
@@ -60,7 +62,7 @@ export class Bootstrap {
     this.waitingFor = problems.join("; ") || `node ${first} has not created it yet`;
     // A node that has accepted an invitation before a restart belongs to that group.
     const mayCreate = first === self.id && storage.group.id === storage.storageId && this.#ticks >= LISTEN_TICKS;
-    if (mayCreate && problems.length === 0 && this.isPending) onReady(voters as Peer[]);
+    if (mayCreate && joiner.hasSearched && problems.length === 0 && this.isPending) onReady(voters as Peer[]);
   }
 
   /** Initial voters that are a minority could lose all their disks while the group lives on, and then create another. */
@@ -87,6 +89,7 @@ export class Bootstrap {
     const own = describeBootstrap(settings);
     let mistake: string | undefined;
     if (other.id !== id) mistake = `bootstrap has node ${id} at ${address}, but that is node ${other.id}`;
+    else if (other.isReadReplica) mistake = `bootstrap has node ${id}, but that is a read replica`;
     else if (other.hasLog) return `node ${id} is already in a group without this node; call add on it to add this node`;
     else if (other.bootstrap !== "" && other.bootstrap !== own) {
       mistake = `bootstrap must be the same on all nodes, but it is ${own} here and ${other.bootstrap} on node ${id}`;

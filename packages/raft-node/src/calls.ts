@@ -61,6 +61,7 @@ const CALLS_MAX = 250_000;
 /** The pending calls of a node. They share one timer, and one listener per signal. */
 export class Calls {
   readonly timeoutMs: number;
+  #divergence: string | null = null;
   readonly #pending = new Set<Call<never>>();
   readonly #bySignal = new Map<AbortSignal, { readonly calls: Set<Call<never>>; readonly listener: () => void }>();
   readonly #onSettled = (call: Call<never>): void => this.#remove(call);
@@ -85,6 +86,7 @@ export class Calls {
     const signal = options?.signal;
     const call = new Call<Result>(this.#onSettled, method?.outcome);
     if (this.#closedBy !== null) call.fail("closed", this.#closedBy.message, this.#closedBy.cause);
+    else if (this.#divergence !== null) call.fail("diverged", this.#divergence);
     else if (signal?.aborted) abort(call, signal);
     else if (this.#pending.size >= CALLS_MAX) call.fail("overloaded", `${CALLS_MAX} calls are pending; retry later`);
     if (call.isSettled) return call;
@@ -104,6 +106,12 @@ export class Calls {
       reason ??= explain();
       call.fail("timeout", `timed out: ${call.waitingFor ?? reason}`);
     }
+  }
+
+  /** Fails the pending calls, and later ones until the problem is null again. */
+  setDivergence(problem: string | null): void {
+    this.#divergence = problem;
+    if (problem !== null) for (const call of this.#pending) call.fail("diverged", problem);
   }
 
   /** Rejects later calls. */
@@ -143,7 +151,8 @@ function abort(call: Pick<Call, "fail">, signal: AbortSignal): void {
   call.fail("aborted", "the call was aborted", signal.reason);
 }
 
-function checkCallOptions(options: CallOptions, ownKeys: readonly string[]): void {
+/** @throws TypeError or RangeError */
+export function checkCallOptions(options: CallOptions, ownKeys: readonly string[]): void {
   if (isSignal(options)) throw new TypeError("pass the signal as an option: { signal }");
   checkKeys(options, "the options", ["signal", "timeoutMs", ...ownKeys]);
   if (options.signal !== undefined && !isSignal(options.signal)) throw new TypeError("signal must be an AbortSignal");

@@ -10,6 +10,7 @@ import { describeLostDisk, describeLostMajority, LostDisks } from "./lost-disks.
 import { type Member, membersIn, type NodeId, type Peer } from "./members.ts";
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
+import type { Replica } from "./replica.ts";
 import { ELECTION_TIMEOUT_TICKS } from "./timing.ts";
 
 export const INTRODUCTION_INTERVAL_TICKS = 2;
@@ -22,8 +23,10 @@ const LOSS_WARNING_TICKS = 3 * INTRODUCTION_INTERVAL_TICKS;
 export interface Introduction extends Peer {
   readonly kind: "introduction";
   readonly session: number;
-  /** The version of its state machine. A node that omits it has version 1. */
+  /** The version of its state machine. Release 0.1 omits it, and has version 1. */
   readonly version?: number;
+  /** What a node needs in order to join, once this one knows it. */
+  readonly entrance?: Entrance | null;
   readonly group: number;
   /** Whether the node has any of the group's log. Until then, it belongs to no group. */
   readonly hasLog: boolean;
@@ -44,10 +47,17 @@ export interface Introduction extends Peer {
   readonly diskProblem: string | null;
 }
 
+export interface Entrance {
+  readonly leaderAddress: string;
+  /** The state machine's version in effect. */
+  readonly version: number;
+}
+
 export interface DiscoveryOptions {
   readonly settings: NodeSettings;
   readonly ports: Ports;
   readonly loop: () => MessageLoop;
+  readonly replica: Replica;
   readonly progress: () => number;
   readonly diskProblem: () => string | null;
   readonly initialBytes: () => number | null;
@@ -75,6 +85,8 @@ export class Discovery {
   #memberAtIndex: number;
   /** The index of the configuration from which `foundGroup` was last concluded, unless it is an invitation. */
   #foundAtIndex = 0;
+  /** Whether this node takes the place of the member whose disk it has lost. See `joiner.ts`. */
+  #replacesItself = false;
   #ticks = 0;
   #isStopped = false;
 
@@ -84,7 +96,11 @@ export class Discovery {
   }
 
   get isMember(): boolean {
-    return this.members.some(({ storage }) => storage === this.#options.ports.storage.storageId);
+    return this.self !== undefined;
+  }
+
+  get self(): Member | undefined {
+    return this.members.find(({ storage }) => storage === this.#options.ports.storage.storageId);
   }
 
   /** Describes a loss of data that keeps this node from working until the operator acts, or is null. */
@@ -93,7 +109,7 @@ export class Discovery {
     const isEmptied = this.foundGroup === "lostDisk";
     const lostMajority = isEmptied ? this.#reportedLostMajority : this.#lostMajority();
     if (lostMajority.length > 0) return describeLostMajority(lostMajority);
-    return isEmptied ? describeLostDisk(settings.id, ports.storage.location) : null;
+    return isEmptied && !this.#replacesItself ? describeLostDisk(settings.id, ports.storage.location) : null;
   }
 
   /** Whether a node with this id has recently introduced itself without a log. */
@@ -148,7 +164,7 @@ export class Discovery {
   /** Exchanges introductions with the node at an address. */
   async introduce(address: string): Promise<Introduction> {
     try {
-      const other = (await this.#options.ports.network.ask(address, this.#introduction())) as Introduction;
+      const other = (await this.#options.ports.network.ask(address, this.introduction())) as Introduction;
       this.#learn(other);
       return other;
     } catch (error) {
@@ -160,7 +176,7 @@ export class Discovery {
   /** Handles another node's introduction, and returns the response. */
   respond(other: Introduction): Introduction {
     this.#learn(other);
-    return this.#introduction();
+    return this.introduction();
   }
 
   #lostMajority(): NodeId[] {
@@ -178,9 +194,11 @@ export class Discovery {
     this.#options.onWarning(new RaftNodeError("stateLost", message));
   }
 
-  #introduction(): Introduction {
-    const { settings, ports, loop, progress, diskProblem, initialBytes, isBootstrapping } = this.#options;
-    const { lastIndex, configurationIndex, commit, applied } = loop().status();
+  introduction(): Introduction {
+    const { settings, ports, loop, replica, progress, diskProblem, initialBytes, isBootstrapping } = this.#options;
+    const { lastIndex, configurationIndex, commit, applied, leader } = loop().status();
+    const leaderAddress = leader === ports.storage.storageId ? settings.address : this.peerOf(leader)?.address;
+    const isOpen = leaderAddress !== undefined && replica.isRestored && replica.state.level === 2;
     return {
       kind: "introduction",
       id: settings.id,
@@ -188,6 +206,8 @@ export class Discovery {
       address: settings.address,
       session: ports.storage.session,
       version: settings.version,
+      isReadReplica: settings.isReadReplica,
+      entrance: isOpen ? { leaderAddress, version: replica.state.version } : null,
       group: ports.storage.group.id,
       hasLog: lastIndex > 0 || isBootstrapping(),
       bootstrap: describeBootstrap(settings),
@@ -267,6 +287,7 @@ export class Discovery {
       // It never becomes null again, which would allow this node to create a second group.
       this.foundGroup = hasThisId ? "lostDisk" : "removed";
       this.#foundAtIndex = other.membersIndex;
+      this.#replacesItself = settings.seeds.length > 0 && mayTakeOver(settings, other.members);
     }
   }
 
@@ -292,6 +313,11 @@ export class Discovery {
   #updatePeers(): void {
     this.#options.ports.network.setPeers(this.#peers());
   }
+}
+
+/** Whether the members with this node's id have its address too, which shows that none of them can still be running. */
+export function mayTakeOver({ id, address }: NodeSettings, members: readonly Member[]): boolean {
+  return members.every((member) => member.id !== id || member.address === address);
 }
 
 export function describeBootstrap({ bootstrap }: NodeSettings): string {

@@ -9,13 +9,19 @@ import { show } from "./checks.ts";
  * - `closed`: the node was closed, was removed or has failed
  * - `notLeader`: the command belongs to a `whileLeader` work whose leadership has ended
  * - `resultUnavailable`: the command was applied, but its result was not kept
- * - `changeRejected`: the membership change is invalid, would leave no reachable majority, or needs lost data
+ * - `requestIdReused`: another command has had the same `requestId`
+ * - `requestExpired`: the `requestId` is too old to tell whether its command was applied, so it was not applied now
+ * - `diverged`: this node's state or results differ from those of the others, so it serves no calls; also a warning
+ * - `compacted`: the node no longer has the commands that `follow` needs
+ * - `backupInvalid`: the data is not a complete and intact backup
+ * - `changeRejected`: the change of members or of the leader is invalid, or needs nodes or data that are missing
  * - `snapshotFailed`: a snapshot could not be taken, sent or stored; the node continues
  * - `directoryInvalid`: the directory is in use, belongs to another node, or is incomplete
  * - `listenFailed`: the address is in use or not local
  * - `peerProblem`: this node or another one is misconfigured, or cannot be authenticated; only in warnings
  * - `changeUnfinished`: this node is still a learner, so `add` or `replace` has to be repeated; only in warnings
  * - `workFailed`: the work of `whileLeader` threw; only in warnings
+ * - `notComparable`: the nodes cannot compare their snapshots, so the state machine needs `digest`; only in warnings
  * - `machineSlow`: commands waited for a snapshot, or the state machine has stalled; only in warnings
  * - `storageSlow`: the disk is full, or a write takes longer than `electionTimeoutMs`; only in warnings
  * - `stateLost`: the directory was emptied or restored from a copy, or a majority has lost its data
@@ -31,6 +37,11 @@ export type RaftNodeErrorCode =
   | "closed"
   | "notLeader"
   | "resultUnavailable"
+  | "requestIdReused"
+  | "requestExpired"
+  | "diverged"
+  | "compacted"
+  | "backupInvalid"
   | "changeRejected"
   | "snapshotFailed"
   | "directoryInvalid"
@@ -38,6 +49,7 @@ export type RaftNodeErrorCode =
   | "peerProblem"
   | "changeUnfinished"
   | "workFailed"
+  | "notComparable"
   | "machineSlow"
   | "storageSlow"
   | "stateLost"

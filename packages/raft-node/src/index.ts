@@ -1,12 +1,14 @@
 export type { CallOptions } from "./calls.ts";
 export { CommandRejection, type Outcome, RaftNodeError, type RaftNodeErrorCode } from "./errors.ts";
+export type { AppliedCommand } from "./history.ts";
 export type { Leadership } from "./leader-work.ts";
-export type { ApplyContext, SnapshotContext, SnapshotRecords, StateMachine } from "./machine.ts";
-export type { NodeId } from "./members.ts";
+export type { ApplyContext, RestoreContext, SnapshotContext, SnapshotRecords, StateMachine } from "./machine.ts";
+export type { Metadata, NodeId } from "./members.ts";
 export type { RemoveOptions } from "./membership.ts";
 export type { RaftNodeEvents } from "./node-events.ts";
 export { openRaftNode, type RaftNodeOptions } from "./nodejs/open-raft-node.ts";
 export { type RecoverOptions, type SurvivorLog, unsafelyRecoverRaftNode } from "./nodejs/recover.ts";
+export { type RestoreOptions, restoreRaftNode } from "./nodejs/restore.ts";
 export type { RaftNode } from "./raft-node.ts";
 export type { MemberInfo, MemberStatus, NodeState, NodeStatus, SnapshotInfo } from "./status.ts";
 export type { SubmitOptions } from "./submitter.ts";

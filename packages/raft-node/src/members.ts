@@ -10,21 +10,27 @@ export interface Peer {
   readonly id: NodeId;
   readonly storage: number;
   readonly address: string;
+  /** Whether the node never votes. */
+  readonly isReadReplica?: boolean;
 }
+
+/** What a member tells the others about itself, such as the address of its HTTP API. */
+export type Metadata = Readonly<Record<string, string | number | boolean>>;
 
 export interface Member extends Peer {
   readonly isVoter: boolean;
 }
 
-/** The member's address in the Raft configuration, which also carries its id. */
-export function recordedAddress({ id, address }: Peer): string {
-  return `${id}@${address}`;
+/** The member's address in the Raft configuration, which also carries its id and its kind. */
+export function recordedAddress({ id, address, isReadReplica }: Peer): string {
+  return `${id}@${address}${isReadReplica ? "@replica" : ""}`;
 }
 
 export function membersIn(configuration: Configuration): Member[] {
   return membersOf(configuration).map((storage) => {
-    const [id, address] = addressOf(configuration, storage)!.split("@") as [string, string];
-    return { id: nodeIdOf(id), storage, address, isVoter: isVoter(configuration, storage) };
+    const [id, address, kind] = addressOf(configuration, storage)!.split("@") as [string, string, string?];
+    const isReadReplica = kind === "replica";
+    return { id: nodeIdOf(id), storage, address, isReadReplica, isVoter: isVoter(configuration, storage) };
   });
 }
 
@@ -56,6 +62,13 @@ export function parseAddress(address: string, name: string): { host: string; por
   const port = Number(match[3]);
   if (port < 1 || port > 65_535) throw new TypeError(`${name} must have a port from 1 to 65535, not ${show(address)}`);
   return { host: match[1] ?? match[2]!, port };
+}
+
+/** @throws TypeError unless other nodes could connect to the address. */
+export function checkReachable(address: string, name: string): void {
+  const { host } = parseAddress(address, name);
+  if (host !== "0.0.0.0" && host !== "::") return;
+  throw new TypeError(`${name} must be one that other nodes can reach, not ${address}; put that in listen`);
 }
 
 export function isLoopback(host: string): boolean {

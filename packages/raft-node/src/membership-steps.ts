@@ -41,7 +41,8 @@ export function isReached(members: readonly Member[], goal: Goal): boolean {
   if (goal.action === "remove") return members.every(({ id }) => id !== goal.id);
   const { id, storage, address } = goal.peer;
   const [member, ...others] = members.filter((each) => each.id === id);
-  return others.length === 0 && member?.storage === storage && member.address === address && member.isVoter;
+  if (others.length > 0 || member?.storage !== storage || member.address !== address) return false;
+  return goal.peer.isReadReplica ? member.isReadReplica === true : member.isVoter;
 }
 
 export function takeStep(loop: MessageLoop, goal: Goal): StepResponse {
@@ -73,15 +74,22 @@ function nextChanges(members: readonly Member[], goal: Goal): MemberChange[] | s
   if (goal.action === "remove") return members.filter(({ id }) => id === goal.id).map(remove);
   const { peer } = goal;
   const former = members.filter(({ id, storage }) => id === peer.id && storage !== peer.storage);
-  if (goal.action === "add" && former.some(({ isVoter }) => isVoter)) {
+  if (peer.isReadReplica && members.some(({ id, isVoter }) => id === peer.id && isVoter)) {
+    return `node ${peer.id} is a voter; remove it before you add it as a read replica`;
+  }
+  if (goal.action === "add" && former.some(({ isVoter, isReadReplica }) => isVoter || isReadReplica)) {
     const advice = `if its data is lost, call replace(${JSON.stringify(peer.id)}); otherwise choose another id`;
     return `node ${peer.id} is already a member, with other data than the node at ${peer.address}; ${advice}`;
   }
   const member = members.find(({ storage }) => storage === peer.storage);
   const target = { node: peer.storage, address: recordedAddress(peer) };
-  if (member === undefined) return [{ kind: "addLearner", ...target }];
+  // A read replica, too, is a plain learner until it has caught up.
+  if (member === undefined) {
+    return [{ kind: "addLearner", ...target, address: recordedAddress({ ...peer, isReadReplica: false }) }];
+  }
+  const kind = peer.isReadReplica ? "addLearner" : "addVoter";
   // One change promotes the new storage and removes the old one, so the number of voters never differs.
-  return member.isVoter || goal.isCaughtUp ? [{ kind: "addVoter", ...target }, ...former.map(remove)] : [];
+  return member.isVoter || goal.isCaughtUp ? [{ kind, ...target }, ...former.map(remove)] : [];
 }
 
 function describe(refusal: MembershipRefusal): [StepResponse["result"], string] {

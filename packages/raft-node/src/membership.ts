@@ -16,6 +16,7 @@ import {
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
 import type { Reader } from "./reader.ts";
+import type { Replica } from "./replica.ts";
 import { ELECTION_TIMEOUT_TICKS, sleep } from "./timing.ts";
 
 /** The options of `remove`. */
@@ -33,8 +34,7 @@ export interface MembershipOptions {
   readonly calls: Calls;
   readonly reader: Reader;
   readonly discovery: Discovery;
-  /** Returns the version of the state machine that is in effect, or null if it is not known yet. */
-  readonly version: () => number | null;
+  readonly replica: Replica;
 }
 
 /** The caller's side of a membership change, on any node. See `membership-steps.ts`. */
@@ -63,7 +63,8 @@ export class Membership {
       diskProblem = other.diskProblem === null ? null : `on node ${id}, ${other.diskProblem}`;
       const { isCaughtUp, hasProgressed } = catchUp.observe(other, leaderCommit);
       if (isOpenEnded && hasProgressed) call.deadlineMs = performance.now() + calls.timeoutMs;
-      return { action, peer: { id, storage: other.storage, address: other.address }, isCaughtUp };
+      const peer = { id, storage: other.storage, address: other.address, isReadReplica: other.isReadReplica === true };
+      return { action, peer, isCaughtUp };
     };
     this.#pursue(call, goalOf, () => diskProblem);
     return call.promise;
@@ -102,8 +103,8 @@ export class Membership {
     id: NodeId,
     givenAddress?: string,
   ): Promise<Introduction | null> {
-    const { discovery, ports } = this.#options;
-    if (!discovery.isMember) return null;
+    const { discovery, ports, replica } = this.#options;
+    if (!discovery.isMember || !replica.isRestored) return null;
     const member = discovery.members.find((each) => each.id === id);
     const address = givenAddress ?? member?.address;
     if (address === undefined || (action === "replace" && member === undefined)) {
@@ -116,7 +117,12 @@ export class Membership {
       const advice = "start it with an empty directory and without bootstrap";
       call.fail("changeRejected", `node ${id} at ${address} belongs to another group; ${advice}`);
     }
-    const [version, needed] = [other.version ?? 1, this.#options.version() ?? 1];
+    if (replica.state.level === 2 && other.version === undefined) {
+      call.fail("changeRejected", `node ${id} runs an earlier release of @chronik/raft-node than the group`);
+    } else if (replica.state.level === 1 && other.isReadReplica) {
+      call.fail("changeRejected", "upgrade @chronik/raft-node on every member before you add a read replica");
+    }
+    const [version, needed] = [other.version ?? 1, replica.state.version];
     if (version < needed) {
       call.fail(
         "changeRejected",

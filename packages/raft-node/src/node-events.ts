@@ -7,7 +7,7 @@ import type { MemberInfo, SnapshotInfo } from "./status.ts";
 export interface RaftNodeEvents {
   /** The leader has changed. `leader` is null during an election. A new leader emits it once its state is current. */
   leader: [change: { readonly leader: NodeId | null; readonly isLeader: boolean; readonly term: number }];
-  /** This node has learned of a committed membership. */
+  /** This node has learned of a committed membership, or of a member's new metadata. */
   members: [members: readonly MemberInfo[]];
   /** This node has taken a snapshot. */
   snapshot: [snapshot: SnapshotInfo];

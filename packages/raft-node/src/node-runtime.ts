@@ -4,6 +4,9 @@ import { addsEntries, Backlog } from "./backlog.ts";
 import type { BatchHeader } from "./batch.ts";
 import { Bootstrap, writeFirstSnapshot } from "./bootstrap.ts";
 import { type CallOptions, Calls } from "./calls.ts";
+import { Comparison, type DigestRequest } from "./comparison/comparison.ts";
+import { Divergence } from "./comparison/divergence.ts";
+import { StateDigests } from "./comparison/state-digests.ts";
 import { Discovery, type Introduction } from "./discovery.ts";
 import { RaftNodeError } from "./errors.ts";
 import {
@@ -14,8 +17,11 @@ import {
   rolledBack,
   storageFailure,
 } from "./failures.ts";
+import type { GroupState } from "./group-state.ts";
 import { startHandOver } from "./hand-over.ts";
+import { Joiner } from "./joiner.ts";
 import { LeaderWork } from "./leader-work.ts";
+import { type TransferRequest, Transfers } from "./leadership-transfer.ts";
 import type { Member, Peer } from "./members.ts";
 import { Membership } from "./membership.ts";
 import type { StepRequest } from "./membership-steps.ts";
@@ -31,11 +37,16 @@ import { SnapshotSchedule } from "./snapshots/snapshot-schedule.ts";
 import type { NodeStatus, SnapshotInfo } from "./status.ts";
 import { type SubmitOptions, Submitter } from "./submitter.ts";
 import { ELECTION_TIMEOUT_TICKS, sleep, waitAtMost } from "./timing.ts";
+import { Upkeep } from "./upkeep.ts";
 import { VersionRaiser } from "./versions.ts";
 import { WatchedLog } from "./watched-log.ts";
 
 /** Maximum memory of the log that is kept before a snapshot. Every snapshot writes it again. */
 const KEEP_BYTES = 8 * 1024 * 1024;
+/** Interval between comparisons with the other nodes. */
+const COMPARISON_TICKS = 3;
+
+type PeerRequest = Introduction | StepRequest | TransferRequest | DigestRequest;
 
 /** Connects the parts of a node to a message loop, and runs them from the start to the end. */
 export class NodeRuntime {
@@ -51,6 +62,11 @@ export class NodeRuntime {
   readonly bootstrap: Bootstrap;
   readonly membership: Membership;
   readonly leaderWork: LeaderWork;
+  readonly joiner: Joiner;
+  readonly transfers: Transfers;
+  readonly divergence: Divergence;
+  readonly digests: StateDigests;
+  readonly #comparison: Comparison;
   /** Replaced once, on the node that creates the group. */
   loop: MessageLoop;
   /** Why the node has stopped. */
@@ -59,6 +75,7 @@ export class NodeRuntime {
   readonly #events: NodeEvents;
   readonly #schedule: SnapshotSchedule;
   readonly #versions: VersionRaiser;
+  readonly #upkeep: Upkeep;
   readonly #counters: Counters = { leaderChanges: 0, snapshots: 0, snapshotFailures: 0 };
   readonly #stopMetrics: () => void;
   readonly #ticker: NodeJS.Timeout;
@@ -68,6 +85,7 @@ export class NodeRuntime {
   #ticks = 0;
   #ticksAsLearner = 0;
   #reportedMembersIndex = 0;
+  #reportedMetadata: unknown;
   #initialBytes: number | null = null;
   #creating: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
@@ -85,19 +103,27 @@ export class NodeRuntime {
     this.#schedule = new SnapshotSchedule({
       ...{ id: settings.id, log: this.log, loop, events: this.#events, counters: this.#counters },
       members: () => this.discovery.members,
-      deadlineMs: () => this.store.lastProgressMs + settings.timeoutMs,
+      deadlineMs: () => Math.max(this.store.lastProgressMs, this.digests.lastProgressMs) + settings.timeoutMs,
+      mustWait: () => this.digests.running !== null || this.replica.isBehindMachine,
     });
     this.calls = new Calls(settings.timeoutMs);
+    this.divergence = new Divergence(settings.id, storage, () => this.#onDivergence());
+    const { divergence } = this;
     this.replica = new Replica({
-      ...settings,
+      ...{ ...settings, storage, divergence },
+      onDigestEntry: () => void this.#comparison.onDigestEntry(),
+      beforeRestore: () => this.digests.cancel(),
       onBatch: (header, isAdmitted) => (isAdmitted ? this.submitter.listenerOf(header) : this.#checkSession(header)),
-      onRestored: () => this.submitter.onRestored(this.replica.sessions.get(storage.storageId)),
+      onRestored: () => {
+        this.submitter.onRestored(this.replica.state.sessions.get(storage.storageId));
+        this.#comparison.onRestored();
+      },
       onGrowth: (before, after) => this.#schedule.onGrowth(before, after),
     });
-    this.reader = new Reader(loop, this.replica);
+    this.reader = new Reader(loop, this.replica, () => divergence.isSuspected);
     this.discovery = new Discovery({
-      ...{ settings, ports, loop, onWarning },
-      progress: () => this.store.progress + this.replica.commands,
+      ...{ settings, ports, loop, replica: this.replica, onWarning },
+      progress: () => this.store.progress + this.replica.state.commands,
       diskProblem: () => diskProblemOf(this),
       initialBytes: () => this.#initialBytes,
       isBootstrapping: () => this.#creating !== null,
@@ -106,24 +132,34 @@ export class NodeRuntime {
     });
     const { calls, replica, reader, discovery } = this;
     const { files, session, storageId } = storage;
-    this.submitter = new Submitter({ ...settings, storage: storageId, session, calls, loop });
+    const isPaused = (): boolean => this.backlog.isFull || divergence.isSuspected;
+    this.submitter = new Submitter({ ...settings, storage: storageId, session, calls, loop, isPaused });
     this.store = new FileSnapshotStore({
       files,
       location: storage.location,
       session,
       replica,
       term: () => this.#leadership.term,
+      isDigesting: () => this.digests.running !== null,
       onTaken: (times) => this.#schedule.onWritten(times),
     });
+    const isSnapshotBusy = (): boolean => this.#schedule.isRequested || this.store.isBusy;
+    this.digests = new StateDigests({ ...settings, replica, isSnapshotBusy, onWarning });
+    this.#comparison = new Comparison({
+      ...{ settings, ports, loop, replica, discovery, states: this.digests, divergence, onWarning },
+      hold: (query) => this.#hold(query),
+    });
+    this.joiner = new Joiner({ settings, ports, discovery, onWarning, onFailure: (error) => this.#fail(error) });
     this.bootstrap = new Bootstrap({
-      ...{ settings, storage, discovery, onWarning },
+      ...{ settings, storage, discovery, joiner: this.joiner, onWarning },
       initialBytes: () => this.#initialBytes,
       onReady: (voters) => this.#create(voters),
     });
-    const version = (): number | null => this.status().version;
-    this.membership = new Membership({ settings, ports, loop, calls, reader, discovery, version });
-    const inEffect = (): number => replica.version;
-    this.#versions = new VersionRaiser({ ownVersion: settings.version, storage: storageId, inEffect, loop, discovery });
+    this.membership = new Membership({ settings, ports, loop, calls, reader, discovery, replica });
+    this.transfers = new Transfers({ settings, ports, loop, calls, reader, discovery });
+    const state = (): GroupState => replica.state;
+    this.#versions = new VersionRaiser({ ownVersion: settings.version, storage: storageId, state, loop, discovery });
+    this.#upkeep = new Upkeep({ settings, loop, replica, discovery });
     const submit = async (command: unknown, options: SubmitOptions | undefined, term: number): Promise<unknown> =>
       this.submitter.submit(command, options, term);
     this.leaderWork = new LeaderWork({ submit, retryMs: settings.electionTimeoutMs, onWarning });
@@ -134,7 +170,7 @@ export class NodeRuntime {
   }
 
   get isLeader(): boolean {
-    return this.end === null && this.loop.basicStatus().ready;
+    return this.end === null && this.loop.basicStatus().ready && this.divergence.finding === null;
   }
 
   status(): NodeStatus {
@@ -158,8 +194,10 @@ export class NodeRuntime {
     this.end = { state, message };
     this.calls.close(message, cause);
     this.calls.failAll();
+    this.replica.history.setEnd(state === "closed" ? null : new RaftNodeError("closed", message, { cause }));
     clearInterval(this.#ticker);
     this.discovery.stop();
+    this.joiner.stop();
     this.loop.stop();
     this.#stopMetrics();
     this.leaderWork.stop();
@@ -203,7 +241,7 @@ export class NodeRuntime {
         if (!this.backlog.isFull || !addsEntries(message)) this.loop.step(message);
       },
       onDisconnected: (storage) => this.loop.reportUnreachable(storage),
-      onRequest: (request) => this.#respond(request as Introduction | StepRequest),
+      onRequest: (request) => this.#respond(request as PeerRequest),
     });
     this.discovery.onConfiguration();
     this.loop.start();
@@ -218,8 +256,29 @@ export class NodeRuntime {
     this.#initialBytes = snapshot.sizeBytes;
   }
 
-  #respond(request: Introduction | StepRequest): unknown {
-    return request.kind === "introduction" ? this.discovery.respond(request) : this.membership.respond(request);
+  #respond(request: PeerRequest): unknown {
+    if (request.kind === "introduction") return this.discovery.respond(request);
+    if (request.kind === "membership") return this.membership.respond(request);
+    if (request.kind === "transfer") return this.transfers.respond(request);
+    if (request.kind === "digests") return this.#comparison.respond(request);
+    throw new Error("the node does not know this request; upgrade @chronik/raft-node on it");
+  }
+
+  /** A read that fails, for example without a leader, is repeated by the next comparison. */
+  #hold<Result>(query: () => Promise<Result>): Promise<Result | null> {
+    const call = this.calls.begin<Result>({ timeoutMs: Number.POSITIVE_INFINITY });
+    this.reader.read(query, call);
+    return call.promise.catch(() => null);
+  }
+
+  #onDivergence(): void {
+    if (this.end !== null) return;
+    const problem = this.divergence.isSuspected ? null : this.divergence.problem;
+    const error = problem === null ? undefined : new RaftNodeError("diverged", problem);
+    this.calls.setDivergence(problem);
+    this.replica.history.setEnd(error);
+    if (error !== undefined) this.#events.warn(error);
+    this.#onLeadership(this.loop.status());
   }
 
   #tick(): void {
@@ -235,25 +294,41 @@ export class NodeRuntime {
     this.#warnOfStall();
     this.#warnOfUnfinishedChange();
     this.loop.tick();
-    this.backlog.tick(this.loop, storage.log, this.replica.commands);
-    this.submitter.tick(this.backlog.isFull);
+    this.backlog.tick(this.loop, storage.log, this.replica.state.commands);
+    this.submitter.tick();
     this.reader.flushSoon();
     this.discovery.tick();
     void this.bootstrap.tick();
+    void this.joiner.tick();
     if (this.#ticks % ELECTION_TIMEOUT_TICKS === 0) void this.#versions.check();
+    if (this.#ticks % COMPARISON_TICKS === 0) {
+      this.#comparison.check().catch((cause) => this.#fail(storageFailure(cause, this.settings.id, storage.location)));
+    }
+    this.#upkeep.tick();
+    this.#reportMembers();
+  }
+
+  #reportMembers(): void {
+    const { metadata } = this.replica.state;
     const { configurationIndex, commit, configuration } = this.loop.status();
     const isFinal = configurationIndex <= commit && configuration.votersOutgoing.length === 0;
-    if (!isFinal || configurationIndex <= this.#reportedMembersIndex) return;
+    const hasNewMembers = configurationIndex > this.#reportedMembersIndex;
+    if (!isFinal || configurationIndex === 0 || (!hasNewMembers && metadata === this.#reportedMetadata)) return;
     this.#reportedMembersIndex = configurationIndex;
-    this.#events.reportMembers(memberInfos(this.discovery.members));
-    this.bootstrap.warnIfOutgrown();
+    this.#reportedMetadata = metadata;
+    this.#events.reportMembers(memberInfos(this));
+    if (hasNewMembers) this.bootstrap.warnIfOutgrown();
   }
 
   #warnOfStall(): void {
     const { timeoutMs } = this.settings;
     const { activity } = this.replica;
     const { lastProgressMs } = this.store;
-    const sinceMs = Math.max(activity?.sinceMs ?? 0, this.store.isBusy ? lastProgressMs : 0);
+    const sinceMs = Math.max(
+      activity?.sinceMs ?? 0,
+      this.store.isBusy ? lastProgressMs : 0,
+      this.digests.lastProgressMs,
+    );
     if ((activity === null && !this.store.isBusy) || performance.now() - sinceMs < timeoutMs) return;
     const message = `${activity?.what ?? "a snapshot"} has made no progress for ${timeoutMs} ms in the state machine`;
     this.#events.warn(new RaftNodeError("machineSlow", message));
@@ -288,7 +363,7 @@ export class NodeRuntime {
   #checkSession(header: BatchHeader): undefined {
     const { storageId, session, location } = this.ports.storage;
     const isOwn = header.storage === storageId && header.session === session;
-    if (isOwn && (this.replica.sessions.get(storageId)?.session ?? 0) > session) {
+    if (isOwn && (this.replica.state.sessions.get(storageId)?.session ?? 0) > session) {
       throw rolledBack(this.settings.id, location);
     }
   }
@@ -301,8 +376,9 @@ export class NodeRuntime {
       this.reader.flushSoon();
     }
     // Until its state has every committed command, a new leader would repeat work that its predecessor has finished.
-    this.#announce(leader === this.ports.storage.storageId && !ready ? NO_NODE : leader, term);
-    this.leaderWork.setTerm(ready ? term : null);
+    const leads = ready && this.divergence.finding === null;
+    this.#announce(leader === this.ports.storage.storageId && !leads ? NO_NODE : leader, term);
+    this.leaderWork.setTerm(leads ? term : null);
   }
 
   #announce(leader: number, term: number): void {
@@ -348,7 +424,7 @@ export class NodeRuntime {
 
   async #release(): Promise<void> {
     const { network } = this.ports;
-    const idle = Promise.all([this.replica.stop(), this.store.stop(), this.#creating]);
+    const idle = Promise.all([this.replica.stop(), this.store.stop(), this.digests.cancel(), this.#creating]);
     try {
       const [isIdle] = await Promise.all([waitAtMost(idle, this.settings.timeoutMs), network.close()]);
       if (isIdle) return;

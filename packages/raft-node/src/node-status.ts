@@ -18,6 +18,8 @@ export interface NodeParts {
   readonly replica: Replica;
   readonly discovery: Discovery;
   readonly bootstrap: Bootstrap;
+  readonly joiner: { readonly waitingFor: string };
+  readonly divergence: { readonly problem: string | null };
   readonly submitter: { readonly pendingBytes: number; readonly isOverloaded: boolean };
   readonly store: { readonly bytesReceived: number; readonly spaceProblem: string | null };
   readonly log: { readonly isStalled: boolean };
@@ -33,16 +35,16 @@ export function statusOf(parts: NodeParts): NodeStatus {
     id: settings.id,
     address: settings.address,
     state,
-    isLeader: state === "leader" && ready,
+    isLeader: state === "leader" && ready && parts.divergence.problem === null,
     leader: end === null ? (discovery.peerOf(leader)?.id ?? null) : null,
     term,
-    version: applied === 0 ? null : parts.replica.version,
+    version: applied === 0 ? null : parts.replica.state.version,
     problem: problemOf(parts) ?? describeUnfinishedChange(parts),
     members: memberStatuses(parts),
     commitIndex: commit,
     appliedIndex: applied,
     snapshotIndex,
-    appliedCommands: parts.replica.commands,
+    appliedCommands: parts.replica.state.commands,
     pendingCalls: parts.calls.size,
     pendingBytes: parts.submitter.pendingBytes,
     bytesSent: ports.network.bytesSent,
@@ -50,15 +52,18 @@ export function statusOf(parts: NodeParts): NodeStatus {
   };
 }
 
-export function memberInfos(members: readonly Member[]): MemberInfo[] {
-  return byId(members).map(infoOf);
+export function memberInfos({ discovery, replica }: NodeParts): MemberInfo[] {
+  return byId(discovery.members).map((member) => infoOf(member, replica));
 }
 
 /** Returns how to make this node a voter if it is a learner, and otherwise null. Only a pending call promotes it. */
-export function describeUnfinishedChange({ settings, ports, discovery }: NodeParts): string | null {
-  const namesakes = discovery.members.filter(({ id }) => id === settings.id);
-  if (!namesakes.some(({ storage, isVoter }) => storage === ports.storage.storageId && !isVoter)) return null;
-  const action = namesakes.some(({ isVoter }) => isVoter) ? "replace" : "add";
+export function describeUnfinishedChange({ settings, discovery, joiner }: NodeParts): string | null {
+  const { self, members } = discovery;
+  if (self === undefined || roleOf(self) !== "learner") return null;
+  if (settings.seeds.length > 0) return `this node has not finished joining: ${joiner.waitingFor}`;
+  const action = members.some((member) => member.id === settings.id && roleOf(member) !== "learner")
+    ? "replace"
+    : "add";
   const call = `${action}(${JSON.stringify(settings.id)}, "${settings.address}")`;
   return `this node is a learner, and does not vote. Unless ${call} is still running, call it again on a member`;
 }
@@ -72,8 +77,8 @@ export function problemOf(parts: NodeParts): string | null {
   const { settings, ports, loop, discovery, bootstrap, replica, end } = parts;
   const { leader, lastIndex, applied, snapshotIndex } = loop.status();
   if (end !== null) return end.message;
-  const diskProblem = diskProblemOf(parts);
-  if (diskProblem !== null) return diskProblem;
+  const problem = diskProblemOf(parts) ?? parts.divergence.problem;
+  if (problem !== null) return problem;
   if (bootstrap.isPending) return `this node is in no group yet: ${bootstrap.waitingFor}`;
   const { dataLoss } = discovery;
   if (dataLoss !== null) return dataLoss;
@@ -81,6 +86,7 @@ export function problemOf(parts: NodeParts): string | null {
     if (leader !== NO_NODE || (lastIndex === 0 && discovery.foundGroup === "invited")) {
       return "this node has not received the group's state yet";
     }
+    if (settings.seeds.length > 0) return `this node has not joined a group yet: ${parts.joiner.waitingFor}`;
     return `this node is not a member; call add(${JSON.stringify(settings.id)}, "${settings.address}") on a member`;
   }
   const busyMs = performance.now() - (replica.activity?.sinceMs ?? Number.POSITIVE_INFINITY);
@@ -118,21 +124,27 @@ function stateOf({ ports, loop, bootstrap, end }: NodeParts): NodeState {
   const { role, configuration } = loop.status();
   if (role !== "follower") return role === "leader" ? "leader" : "candidate";
   const self = membersIn(configuration).find(({ storage }) => storage === ports.storage.storageId);
-  return self === undefined ? "joining" : self.isVoter ? "follower" : "learner";
+  return self === undefined ? "joining" : self.isVoter ? "follower" : self.isReadReplica ? "replica" : "learner";
 }
 
-function memberStatuses({ ports, loop, discovery }: NodeParts): MemberStatus[] {
+function memberStatuses({ ports, loop, discovery, replica }: NodeParts): MemberStatus[] {
   const { role, commit, peers, configuration } = loop.status();
   return byId(membersIn(configuration)).map((member) => ({
-    ...infoOf(member),
+    ...infoOf(member, replica),
     connected: member.storage === ports.storage.storageId || ports.network.isConnected(member.storage),
     lag: role === "leader" ? Math.max(0, commit - (peers.get(member.storage)?.match ?? commit)) : null,
     version: discovery.versionOf(member.storage),
   }));
 }
 
-function infoOf({ id, address, isVoter }: Member): MemberInfo {
-  return { id, address, role: isVoter ? "voter" : "learner" };
+function infoOf(member: Member, { state }: Replica): MemberInfo {
+  const metadata = state.metadata.get(member.storage) ?? {};
+  const info = { id: member.id, address: member.address, role: roleOf(member) };
+  return Object.keys(metadata).length === 0 ? info : { ...info, metadata: { ...metadata } };
+}
+
+function roleOf({ isVoter, isReadReplica }: Member): MemberInfo["role"] {
+  return isVoter ? "voter" : isReadReplica ? "replica" : "learner";
 }
 
 function byId(members: readonly Member[]): Member[] {

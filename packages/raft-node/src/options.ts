@@ -1,7 +1,7 @@
 import type { Meter } from "@opentelemetry/api";
 import { positive, show } from "./checks.ts";
 import type { StateMachine } from "./machine.ts";
-import type { NodeId } from "./members.ts";
+import type { Metadata, NodeId } from "./members.ts";
 
 /** The options that a node and a test cluster have in common. */
 export interface TuningOptions {
@@ -35,6 +35,10 @@ export interface NodeSettings extends Tuning {
   readonly version: number;
   /** The initial voters by ascending id, or none if this node waits to be added. */
   readonly bootstrap: readonly { readonly id: NodeId; readonly address: string }[];
+  /** The addresses through which this node joins a group. */
+  readonly seeds: readonly string[];
+  readonly isReadReplica: boolean;
+  readonly metadata: Metadata;
   /** Throws if this node must not connect to the address. */
   readonly checkAddress: (address: string, name: string) => void;
   /** Number of entries that are kept before a snapshot, for followers that lag slightly. */
@@ -43,6 +47,7 @@ export interface NodeSettings extends Tuning {
 }
 
 const MIB = 1024 * 1024;
+const METADATA_BYTES_MAX = 4096;
 
 const DEFAULTS: Tuning = {
   electionTimeoutMs: 1000,
@@ -72,7 +77,23 @@ export function checkMachine(machine: StateMachine): StateMachine {
     const found = typeof machine === "object" && machine !== null ? `it has no ${method}` : `it is ${show(machine)}`;
     throw new TypeError(`machine must be an object with the methods apply, snapshot and restore, but ${found}`);
   }
+  for (const method of ["digest", "storedPosition", "storedResult"] as const) {
+    if (machine[method] === undefined || typeof machine[method] === "function") continue;
+    throw new TypeError(`the ${method} of the machine must be a method, not ${show(machine[method])}`);
+  }
   return machine;
+}
+
+/** Returns a copy. @throws TypeError or RangeError */
+export function metadataOf(metadata: Metadata = {}): Metadata {
+  const isPlain = typeof metadata === "object" && Object.prototype.toString.call(metadata) === "[object Object]";
+  const isValue = (value: unknown): boolean => ["string", "boolean"].includes(typeof value) || Number.isFinite(value);
+  if (!isPlain || !Object.values(metadata).every(isValue)) {
+    throw new TypeError(`metadata must be an object of strings, numbers and booleans, not ${show(metadata)}`);
+  }
+  const text = JSON.stringify({ ...metadata });
+  if (Buffer.byteLength(text) <= METADATA_BYTES_MAX) return JSON.parse(text) as Metadata;
+  throw new RangeError(`metadata has ${Buffer.byteLength(text)} bytes as JSON, and the limit is ${METADATA_BYTES_MAX}`);
 }
 
 /** @throws RangeError */

@@ -21,6 +21,9 @@ export interface Storage {
   readonly group: Group;
   /** Stores the group durably. */
   join(group: Group): void;
+  readonly notes: StateNotes;
+  /** Replaces the notes durably. */
+  setNotes(notes: StateNotes): void;
   readonly log: RaftLog;
   readonly files: Files;
   /** False if it was deleted. Writes to its open files would still succeed, and be lost. */
@@ -28,6 +31,14 @@ export interface Storage {
   /** While a write to the log is pending: whether it waits for free space, and not for the device. */
   lacksSpace(): boolean;
   close(): Promise<void>;
+}
+
+/** What a node remembers about its state machine between starts. */
+export interface StateNotes {
+  /** Identifies the last restore that has finished. See `stored-state.ts`. */
+  readonly restoreId?: string | undefined;
+  /** Says how the state differed from that of the other nodes, until a comparison has shown that it no longer does. */
+  readonly divergence?: string | undefined;
 }
 
 export interface Group {

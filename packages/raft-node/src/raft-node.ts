@@ -1,6 +1,9 @@
 import { EventEmitter } from "node:events";
-import type { CallOptions } from "./calls.ts";
-import { show } from "./checks.ts";
+import { Readable } from "node:stream";
+import { streamBackup } from "./backup.ts";
+import { type CallOptions, checkCallOptions } from "./calls.ts";
+import { checkKeys, show } from "./checks.ts";
+import type { AppliedCommand } from "./history.ts";
 import type { Leadership, Work } from "./leader-work.ts";
 import type { NodeId } from "./members.ts";
 import type { RemoveOptions } from "./membership.ts";
@@ -47,7 +50,7 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
    * Anything else, such as an instance of your own class, is a `TypeError`. At most 4 MiB when encoded.
    * @example
    * ```js
-   * const balance = await node.submit({ account: "a", deposit: 10 }, { requestId: crypto.randomUUID() });
+   * const balance = await node.submit({ account: "a", deposit: 10 }, { requestId: crypto.randomUUIDv7() });
    * ```
    */
   submit(command: Command, options?: SubmitOptions): Promise<Result> {
@@ -96,7 +99,56 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
   }
 
   /**
-   * Adds a running node as a learner, waits until it has caught up, and promotes it. Resolves once that is committed.
+   * Yields the commands that this node applies after an index, in order and without gaps, except for rejected ones. It
+   * ends when the node is closed.
+   *
+   * @throws RaftNodeError `compacted` if the node does not have the next command. It keeps the last 16 MiB that this
+   * process has applied, and up to 128 MiB for a running iteration.
+   * @example
+   * ```js
+   * const { state, index } = await node.read(() => ({ state: [...items], index: node.status().appliedCommands }));
+   * for await (const { command } of node.follow(index)) console.log(command);
+   * ```
+   */
+  follow(after: number, options: Pick<CallOptions, "signal"> = {}): AsyncIterableIterator<AppliedCommand<Command>> {
+    if (!Number.isSafeInteger(after) || after < 0) {
+      throw new TypeError(`follow takes the index of the last command that the caller has, not ${show(after)}`);
+    }
+    checkCallOptions(options, []);
+    checkKeys(options, "the options of follow", ["signal"]);
+    return this.#runtime.replica.history.follow(after, options.signal);
+  }
+
+  /**
+   * Streams a backup for `restoreRaftNode`. It includes every command that completed anywhere before this call. The
+   * node takes a snapshot for it, and keeps that file until the stream has ended or is destroyed.
+   *
+   * @param options Limit the wait for the first bytes.
+   * @example
+   * ```js
+   * await pipeline(node.backup(), createWriteStream("state.backup", { flush: true }));
+   * ```
+   */
+  backup(options?: CallOptions): Readable {
+    if (options !== undefined) checkCallOptions(options, []);
+    const prepare = (): Promise<unknown> => this.read(() => {}, options).then(() => this.snapshot(options));
+    const { store, log } = this.#runtime;
+    return Readable.from(streamBackup({ store, log, prepare }), { objectMode: false });
+  }
+
+  /**
+   * Makes a voter the leader. Without an id, any voter other than the current leader takes over. Resolves to the id of
+   * the new leader.
+   *
+   * @throws RaftNodeError `changeRejected` if the node is not a voter, is unreachable or does not take over.
+   */
+  transferLeadership(id?: NodeId, options?: CallOptions): Promise<NodeId> {
+    return this.#runtime.transfers.request(id, options);
+  }
+
+  /**
+   * Adds a running node as a learner, waits until it has caught up, and makes it a voter, or a read replica if it was
+   * opened as one. Resolves once that is committed.
    * For a member, it records a new address. The default timeout starts again whenever the node makes progress. If the
    * call gives up, the node may remain a learner, which does not vote: call `add` again, or `remove`.
    */

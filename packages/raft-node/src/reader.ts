@@ -15,11 +15,14 @@ interface Read {
 export class Reader {
   readonly #loop: () => MessageLoop;
   readonly #replica: Replica;
+  readonly #mustWait: () => boolean;
   #queue: Read[] = [];
   #isFlushDue = false;
   #confirmations = 0;
 
-  constructor(loop: () => MessageLoop, replica: Replica) {
+  /** @param mustWait Returns whether the state must not be read for now, although it is current. */
+  constructor(loop: () => MessageLoop, replica: Replica, mustWait: () => boolean) {
+    this.#mustWait = mustWait;
     this.#loop = loop;
     this.#replica = replica;
   }
@@ -46,7 +49,9 @@ export class Reader {
     this.#confirmations++;
     this.#loop().readIndex(({ ok }) => {
       const wasFull = this.#confirmations-- === CONFIRMATIONS_MAX;
-      if (ok) for (const read of reads) this.#run(read);
+      // Everything that was committed before the read is applied, so the state machine cannot rightly have more.
+      if (ok && this.#replica.isBehindMachine) throw this.#replica.stored.aheadOfLog();
+      if (ok && !this.#mustWait()) for (const read of reads) this.#run(read);
       else this.#queue = reads.concat(this.#queue);
       if (wasFull) this.flushSoon();
     });

@@ -1,17 +1,19 @@
 import { inspect } from "node:util";
-import { type BatchCommand, type BatchHeader, decodeBatch, decodeVersionEntry } from "./batch.ts";
+import { type BatchCommand, type BatchHeader, decodeBatch } from "./batch.ts";
+import type { Divergence } from "./comparison/divergence.ts";
+import { ResultDigests } from "./comparison/result-digests.ts";
+import { type Control, decodeControl } from "./control.ts";
 import { CommandRejection, isRejection, messageOf, RaftNodeError, rejectionCodeOf } from "./errors.ts";
+import { checkHeader, type GroupCapture, GroupState } from "./group-state.ts";
+import { History } from "./history.ts";
 import { captureState, isThenable, type StateMachine } from "./machine.ts";
-import {
-  type KeptBatch,
-  type KeptRequest,
-  type KeptResult,
-  keepResult,
-  RequestResults,
-  type Session,
-  Sessions,
-} from "./sessions.ts";
-import { decodeValue, type Encoded, encodeSmallValue, encodeValue } from "./values.ts";
+import { restoreMachine } from "./machine-restore.ts";
+import type { Storage } from "./ports.ts";
+import { earlierOutcome } from "./requests/earlier-outcome.ts";
+import { type KeptBatch, type KeptResult, keepResult } from "./sessions.ts";
+import { StoredState } from "./stored-state.ts";
+import { digestOf } from "./value-digest.ts";
+import { decodeValue, encodeSmallValue } from "./values.ts";
 
 /** After this much time in the state machine, the event loop gets a turn, so that heartbeats are not delayed. */
 const TURN_MS = 10;
@@ -21,23 +23,9 @@ const REQUEST_RESULT_BYTES_MAX = 64 * 1024;
 const RESULT_BYTES_MAX = 2 * 1024;
 /** Approximate memory of a log entry without its data. */
 const ENTRY_OVERHEAD_BYTES = 200;
-/** The newest format of a snapshot's header. Version 1 of a state machine writes format 1, which has no `machine`. */
-const SNAPSHOT_VERSION = 2;
-const FIRST_VERSIONS = { inEffect: 1, ofRecords: 1 };
 /** How an error shows a command: on one line, with control characters escaped. */
 const COMMAND_FORMAT = { depth: 5, breakLength: Number.POSITIVE_INFINITY, compact: true, maxStringLength: 200 };
 const SHOWN_LENGTH_MAX = 2000;
-
-/** The first record of a snapshot. The kept requests follow, and then the application's records. */
-interface SnapshotHeader {
-  readonly version: number;
-  readonly commands: number;
-  readonly intervals: number;
-  readonly sessions: readonly Session[];
-  readonly requests: number;
-  /** The versions of the state machine. That of the records is never the lower one. */
-  readonly machine?: { readonly inEffect: number; readonly ofRecords: number };
-}
 
 /** Receives the results of one batch of this process. */
 export interface BatchListener {
@@ -53,10 +41,16 @@ export interface ReplicaOptions {
   readonly machine: StateMachine;
   /** The version of the state machine. */
   readonly version: number;
+  readonly storage: Storage;
+  readonly divergence: Divergence;
   readonly snapshotIntervalBytes: number;
   readonly snapshotIntervalCommands: number;
   /** Returns the listener if this process submitted the batch, and it is applied now. */
   readonly onBatch: (header: BatchHeader, isAdmitted: boolean) => BatchListener | undefined;
+  /** Called at a `digest` entry, while the state machine is idle. */
+  readonly onDigestEntry: () => void;
+  /** Resolves once nothing reads a captured state. */
+  readonly beforeRestore: () => Promise<void>;
   /** Called after a snapshot has replaced the sessions. */
   readonly onRestored: () => void;
   /** Called for each entry, with the log's total growth before and after it, in snapshot intervals. */
@@ -64,10 +58,7 @@ export interface ReplicaOptions {
 }
 
 /** A capture of the replicated state. */
-export interface Capture {
-  /** The node's own records, already encoded or no longer changing. */
-  readonly header: Encoded;
-  readonly requests: readonly KeptRequest[];
+export interface Capture extends GroupCapture {
   /** What the state machine's `snapshot` returned. */
   readonly state: unknown;
 }
@@ -78,6 +69,12 @@ interface Activity {
 }
 
 interface Run {
+  readonly data: Uint8Array;
+  /** The index of the last command before the batch. */
+  readonly before: number;
+  omitted: Map<number, "rejected" | "repeated"> | null;
+  /** Of the current command, if it has a request id. */
+  fingerprint: number;
   readonly commands: readonly BatchCommand[];
   readonly kept: KeptBatch;
   /** Has one element for each command that is done. */
@@ -92,23 +89,34 @@ interface Run {
  * next entry.
  */
 export class Replica {
-  sessions = new Sessions();
-  /** Number of commands that the state includes. */
-  commands = 0;
-  /** The state machine's version in effect. A new group starts with the version of the node that creates it. */
-  version: number;
+  /** A new group starts with the version of the node that creates it. */
+  state: GroupState;
+  isRestored = false;
+  readonly results = new ResultDigests();
+  readonly history = new History();
+  readonly stored: StoredState;
   readonly #options: ReplicaOptions;
   readonly #holds = new Map<Promise<unknown>, Activity>();
   #running: Activity | null = null;
-  #requests = new RequestResults();
-  #intervals = 0;
+  #waitingSinceMs: number | null = null;
   #turnMs = 0;
   #isStopped = false;
   #current: Promise<unknown> = Promise.resolve();
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
-    this.version = options.version;
+    this.state = new GroupState(options.version);
+    this.stored = new StoredState(options.machine, options.storage);
+  }
+
+  /** Whether a state machine on disk has commands that the node has not reached again since its start. */
+  get isBehindMachine(): boolean {
+    return this.state.commands < this.stored.index;
+  }
+
+  /** How long the next entry has been held back. */
+  get waitedMs(): number {
+    return this.#waitingSinceMs === null ? 0 : performance.now() - this.#waitingSinceMs;
   }
 
   /** The oldest asynchronous call into the state machine that has not finished. */
@@ -125,43 +133,35 @@ export class Replica {
 
   /** Applies a log entry. Returns a promise only if it has to wait. */
   apply(data: Uint8Array): Promise<void> | undefined {
-    if (this.#holds.size > 0) return this.#track(Promise.all(this.#holds.keys()).then(() => this.apply(data)));
-    const version = decodeVersionEntry(data);
-    if (version !== null) {
-      this.#requireSupport(version, "the group has moved to");
-      this.version = Math.max(this.version, version);
+    if (this.#holds.size > 0) {
+      this.#waitingSinceMs ??= performance.now();
+      return this.#track(Promise.all(this.#holds.keys()).then(() => this.apply(data)));
+    }
+    this.#waitingSinceMs = null;
+    const control = decodeControl(data);
+    if (control !== null) {
+      this.#grow(data, 0);
+      this.#applyControl(control);
       return undefined;
     }
-    const { snapshotIntervalBytes, snapshotIntervalCommands, onBatch, onGrowth } = this.#options;
     const { header, commands } = decodeBatch(data);
-    const before = this.#intervals;
-    const bytes = data.length + ENTRY_OVERHEAD_BYTES;
-    this.#intervals += Math.max(bytes / snapshotIntervalBytes, commands.length / snapshotIntervalCommands);
-    onGrowth(before, this.#intervals);
-    const kept = this.sessions.admit(header);
-    const listener = onBatch(header, kept !== null);
+    this.#grow(data, commands.length);
+    const kept = this.state.sessions.admit(header);
+    const listener = this.#options.onBatch(header, kept !== null);
     if (kept === null) return undefined;
     if (commands.length === 0) listener?.discard();
-    const run = { commands, kept, results: kept.results, listener };
+    const before = this.state.commands;
+    const run = { data, before, omitted: null, fingerprint: 0, commands, kept, results: kept.results, listener };
     const waiting = this.#advance(run);
     return waiting && this.#track(this.#finish(run, waiting));
   }
 
   /** Captures the state. Requires an idle state machine. */
   capture(): Capture {
-    const requests = this.#requests.all();
-    const { machine, version: own } = this.#options;
-    const { state, version: ofRecords } = captureState(machine, { own, inEffect: this.version });
-    const header: SnapshotHeader = {
-      ...(ofRecords === 1
-        ? { version: 1 }
-        : { version: SNAPSHOT_VERSION, machine: { inEffect: this.version, ofRecords } }),
-      commands: this.commands,
-      intervals: this.#intervals,
-      sessions: this.sessions.all(),
-      requests: requests.length,
-    };
-    return { header: encodeValue(header, "a session"), requests, state };
+    if (this.isBehindMachine) throw new Error("the node has not caught up with its state machine");
+    const { machine, version: own, divergence } = this.#options;
+    const { state, version } = captureState(machine, { own, inEffect: this.state.version });
+    return { ...this.state.capture(version, divergence.finding), state };
   }
 
   /** Replaces the state with the records of a snapshot. */
@@ -188,52 +188,52 @@ export class Replica {
     return work;
   }
 
-  async #restore(records: AsyncIterator<unknown>): Promise<void> {
-    await Promise.all(this.#holds.keys());
-    const header = (await records.next()).value as SnapshotHeader;
-    if (header.version !== 1 && header.version !== SNAPSHOT_VERSION) {
-      throw new RaftNodeError("storageFailed", `a snapshot has format ${header.version}; upgrade @chronik/raft-node`);
-    }
-    const { inEffect, ofRecords } = header.machine ?? FIRST_VERSIONS;
-    this.#requireSupport(ofRecords, "a snapshot was written by");
-    const requests = new RequestResults();
-    for (let left = header.requests; left > 0; left--) requests.add((await records.next()).value as KeptRequest);
-    if (this.#isStopped) return;
-    await this.#restoreMachine(records, ofRecords);
-    this.version = inEffect;
-    this.sessions = new Sessions(header.sessions);
-    this.#requests = requests;
-    this.commands = header.commands;
-    this.#intervals = header.intervals;
-    this.#options.onRestored();
+  #grow(data: Uint8Array, commands: number): void {
+    const { snapshotIntervalBytes, snapshotIntervalCommands, onGrowth } = this.#options;
+    const before = this.state.intervals;
+    const bytes = data.length + ENTRY_OVERHEAD_BYTES;
+    this.state.intervals += Math.max(bytes / snapshotIntervalBytes, commands / snapshotIntervalCommands);
+    onGrowth(before, this.state.intervals);
   }
 
-  async #restoreMachine(records: AsyncIterator<unknown>, version: number): Promise<void> {
-    // The state machine may catch a read error, or wrap it. Its state is incomplete either way.
-    let readError: unknown;
-    let hasRead = false;
-    const next = (): Promise<IteratorResult<unknown>> =>
-      records.next().catch((error: unknown) => {
-        readError = error;
-        throw error;
-      });
-    this.#running = { what: "restore", sinceMs: performance.now() };
-    try {
-      const iterable = {
-        [Symbol.asyncIterator]() {
-          hasRead = true;
-          return { next };
-        },
-      };
-      await this.#options.machine.restore(iterable, { version });
-      if (readError !== undefined) throw readError;
-      if (!(await next()).done) throw new Error("it returned before it had read all records");
-    } catch (cause) {
-      const advice = hasRead ? "" : ". It receives an async iterable: for await (const record of records) …";
-      throw readError ?? new RaftNodeError("machineFailed", `restore failed: ${messageOf(cause)}${advice}`, { cause });
-    } finally {
-      this.#running = null;
+  #applyControl(control: Control): void {
+    const { state } = this;
+    if (control.kind === "version") {
+      this.#requireSupport(control.version, "the group has moved to");
+      state.version = Math.max(state.version, control.version);
+      state.level = 2;
+    } else if (control.kind === "digest") this.#options.onDigestEntry();
+    else if (control.kind === "horizon") state.oldRequests.horizonMs = control.timeMs;
+    else if (control.kind === "metadata") {
+      const others = [...state.metadata].filter(([storage]) => control.members.includes(storage));
+      state.metadata = new Map([...others, [control.storage, control.metadata]]);
+    } else throw new Error("a log entry is of an unknown kind; upgrade @chronik/raft-node");
+  }
+
+  async #restore(records: AsyncIterator<unknown>): Promise<void> {
+    const { machine, divergence, beforeRestore, onRestored } = this.#options;
+    await Promise.all([beforeRestore(), ...this.#holds.keys()]);
+    const header = checkHeader((await records.next()).value);
+    const state = await GroupState.read(header, records);
+    if (this.#isStopped) return;
+    if (header.divergence) divergence.inherit(header.divergence);
+    const isStored = await this.stored.covers(state.commands);
+    const version = isStored ? state.version : (header.machine?.ofRecords ?? 1);
+    this.#requireSupport(version, "a snapshot was written by");
+    if (!isStored) {
+      this.#running = { what: "restore", sinceMs: performance.now() };
+      await this.stored
+        .replace(() => restoreMachine(machine, records, { version, position: this.stored.positionOf(state.commands) }))
+        .finally(() => {
+          this.#running = null;
+        });
     }
+    this.state = state;
+    this.isRestored = true;
+    const last = Math.max(state.commands, this.stored.index);
+    this.results.skipTo(last);
+    this.history.skipTo(last);
+    onRestored();
   }
 
   async #finish(run: Run, first: Promise<unknown>): Promise<void> {
@@ -256,22 +256,40 @@ export class Replica {
       this.#turnMs += nowMs - sinceMs;
       sinceMs = nowMs;
     }
+    const { data, before, omitted } = run;
+    const last = this.state.commands;
+    if (last > Math.max(before, this.stored.index) && !this.#isStopped)
+      this.history.add({ data, before, last, omitted });
     return undefined;
   }
 
   /** Returns the state machine's promise, if any. */
   #applyNext(run: Run): PromiseLike<unknown> | undefined {
     const position = run.results.length;
-    const { requestId, command } = run.commands[position]!;
-    const earlier = requestId === "" ? undefined : this.#requests.get(requestId);
-    if (earlier !== undefined) {
-      keepResult(run.kept, earlier);
-      run.listener?.settleFrom(position, earlier);
-      return undefined;
+    const { requestId, command: encoded } = run.commands[position]!;
+    const { state, stored } = this;
+    const { machine } = this.#options;
+    const command = requestId !== "" || state.commands >= stored.index ? decodeValue(encoded) : undefined;
+    if (requestId !== "") {
+      run.fingerprint = digestOf(command);
+      const earlier = earlierOutcome(state, requestId, run.fingerprint);
+      if (earlier !== undefined) {
+        omit(run, "repeated");
+        keepResult(run.kept, earlier);
+        run.listener?.settleFrom(position, earlier);
+        return undefined;
+      }
     }
+    const index = ++state.commands;
+    // This process has submitted the command, so the state machine cannot have stored it before the start.
+    if (index <= stored.index && run.listener !== undefined) throw stored.aheadOfLog();
     let result: unknown;
     try {
-      result = this.#options.machine.apply(decodeValue(command), { index: ++this.commands, version: this.version });
+      if (index > stored.index) {
+        const id = requestId === "" ? undefined : (JSON.parse(requestId) as string);
+        const context = { index, version: state.version, requestId: id, position: stored.positionOf(index) };
+        result = machine.apply(command, context);
+      } else if (requestId !== "") result = machine.storedResult?.(index);
     } catch (error) {
       this.#onError(run, error);
       return undefined;
@@ -298,7 +316,9 @@ export class Replica {
   #onResult(run: Run, result: unknown): void {
     const position = run.results.length;
     const bytesMax = run.commands[position]!.requestId === "" ? RESULT_BYTES_MAX : REQUEST_RESULT_BYTES_MAX;
-    this.#keep(run, encodeSmallValue(result, bytesMax));
+    const isUnknown = result === undefined && this.state.commands <= this.stored.index;
+    const kept = isUnknown ? null : encodeSmallValue(result, bytesMax);
+    this.#keep(run, kept, kept === null ? 0 : digestOf(result));
     run.listener?.resolve(position, result);
   }
 
@@ -306,7 +326,7 @@ export class Replica {
     if (!isRejection(cause)) {
       const command = inspect(decodeValue(run.commands[run.results.length]!.command), COMMAND_FORMAT);
       const message =
-        `apply failed for command ${this.commands}: ${messageOf(cause)}. The command stays in the log, so correct ` +
+        `apply failed for command ${this.state.commands}: ${messageOf(cause)}. The command stays in the log, so correct ` +
         "the cause and restart the node. Throw a CommandRejection only for an invalid command that every node " +
         "rejects, never for a local failure such as a full disk: the nodes would diverge. " +
         `The command is ${command.slice(0, SHOWN_LENGTH_MAX)}`;
@@ -315,14 +335,22 @@ export class Replica {
     const position = run.results.length;
     const message = String(cause.message);
     const code = rejectionCodeOf(cause.code);
-    this.#keep(run, { message, code });
+    omit(run, "rejected");
+    // The message does not count, because a new release of the application may reword it.
+    this.#keep(run, { message, code }, digestOf(`rejected ${code}`));
     // A subclass may have set a code that cannot be kept. The first attempt must not differ from a retry.
     run.listener?.reject(position, Object.is(code, cause.code) ? cause : new CommandRejection(message, { code }));
   }
 
-  #keep({ commands, kept, results }: Run, result: KeptResult): void {
+  #keep({ commands, kept, results, fingerprint }: Run, result: KeptResult, digest: number): void {
     const { requestId } = commands[results.length]!;
-    if (requestId !== "") this.#requests.add([requestId, result]);
+    if (requestId !== "") this.state.remember([requestId, result, fingerprint]);
+    if (this.state.commands > this.stored.index) this.results.add(this.state.commands, digest);
     keepResult(kept, result);
   }
+}
+
+function omit(run: Run, reason: "rejected" | "repeated"): void {
+  run.omitted ??= new Map();
+  run.omitted.set(run.results.length, reason);
 }

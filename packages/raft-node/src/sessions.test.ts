@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { keepResult, RequestResults, Sessions } from "./sessions.ts";
+import { keepResult, Sessions } from "./sessions.ts";
 
 test("a batch is admitted once, in order, and never after its caller gave up or its process ended", () => {
   const sessions = new Sessions();
@@ -9,17 +9,6 @@ test("a batch is admitted once, in order, and never after its caller gave up or 
   expect([admits(5, 4, 4), admits(5, 3, 3)]).toEqual([true, false]);
   expect(sessions.get(1)?.batches.map(({ sequence }) => sequence)).toEqual([4]);
   expect([admits(6, 1, 1), admits(5, 5, 5)]).toEqual([true, false]);
-});
-
-test("the oldest request ids are forgotten beyond 100,000, and only their results beyond 32 MiB", () => {
-  const requests = new RequestResults();
-  for (let id = 0; id < 250_000; id++) requests.add([String(id), "1"]);
-  expect([requests.get("149999"), requests.get("150000")]).toEqual([undefined, "1"]);
-  expect(requests.all().length).toBe(100_000);
-  const large = "a".repeat(64 * 1024);
-  for (let id = 0; id < 600; id++) requests.add([`large ${id}`, large]);
-  expect(requests.all().length).toBe(100_000);
-  expect([requests.get("large 87"), requests.get("large 88")]).toEqual([null, large]);
 });
 
 test("a session keeps at most 1 MiB of results, and regains it as its batches are acknowledged", () => {

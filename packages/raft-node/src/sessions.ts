@@ -6,7 +6,14 @@ import type { BatchHeader } from "./batch.ts";
 import type { Encoded } from "./values.ts";
 
 /** What `apply` gave for a command: its encoded result, a rejection, or null if the result could not be kept. */
-export type KeptResult = Encoded | { readonly message: string; readonly code?: string | number | undefined } | null;
+export type KeptResult = Encoded | KeptRejection | null;
+
+export interface KeptRejection {
+  readonly message: string;
+  readonly code?: string | number | undefined;
+  /** Set if the node rejected the command for its request id, and did not call `apply`. */
+  readonly failure?: "requestIdReused" | "requestExpired";
+}
 
 /** The progress of one node's current process. */
 export interface Session {
@@ -70,50 +77,7 @@ export class Sessions {
   }
 }
 
-export type KeptRequest = readonly [requestId: string, result: KeptResult];
-
-const REQUESTS_MAX = 100_000;
-const REQUEST_BYTES_MAX = 32 * 1024 * 1024;
-
-/** The most recent request ids, with their results. The oldest results go first if they need too much memory. */
-export class RequestResults {
-  readonly #results = new Map<string, KeptResult>();
-  /** In order of arrival, from `#first`. Finding the oldest key of a Map takes longer with every deletion. */
-  #requests: KeptRequest[] = [];
-  #first = 0;
-  /** The requests before this position have no results anymore. */
-  #firstResult = 0;
-  #bytes = 0;
-
-  get(requestId: string): KeptResult | undefined {
-    return this.#results.get(requestId);
-  }
-
-  add(request: KeptRequest): void {
-    this.#results.set(request[0], request[1]);
-    this.#requests.push(request);
-    this.#bytes += sizeOf(request[1]);
-    const isFull = this.#results.size > REQUESTS_MAX;
-    while (this.#bytes > REQUEST_BYTES_MAX || (isFull && this.#firstResult === this.#first)) {
-      const [requestId, result] = this.#requests[this.#firstResult]!;
-      this.#requests[this.#firstResult++] = [requestId, null];
-      this.#results.set(requestId, null);
-      this.#bytes -= sizeOf(result);
-    }
-    if (isFull) this.#results.delete(this.#requests[this.#first++]![0]);
-    if (this.#first < REQUESTS_MAX) return;
-    this.#requests = this.all();
-    this.#firstResult -= this.#first;
-    this.#first = 0;
-  }
-
-  /** Returns the requests from the oldest on. Later changes do not affect the list. */
-  all(): KeptRequest[] {
-    return this.#requests.slice(this.#first);
-  }
-}
-
-function sizeOf(result: KeptResult): number {
+export function sizeOf(result: KeptResult): number {
   if (result === null) return 0;
   return typeof result === "object" && "message" in result ? result.message.length : result.length;
 }

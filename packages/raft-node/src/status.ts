@@ -1,24 +1,36 @@
-import type { NodeId } from "./members.ts";
+import type { Metadata, NodeId } from "./members.ts";
 
 /**
  * What a node is doing.
  *
  * - `bootstrapping`: it waits for the other initial voters
  * - `joining`: it is not a member yet, and waits to be added or for the group's state
- * - `learner`: it receives the log, but does not vote
+ * - `learner`: it receives the log, but does not vote yet
+ * - `replica`: it is a read replica
  * - `follower`, `candidate`, `leader`: it is a voter
  * - `removed`, `failed`, `closed`: it has stopped
  */
 export type NodeState =
-  "bootstrapping" | "joining" | "learner" | "follower" | "candidate" | "leader" | "removed" | "failed" | "closed";
+  | "bootstrapping"
+  | "joining"
+  | "learner"
+  | "replica"
+  | "follower"
+  | "candidate"
+  | "leader"
+  | "removed"
+  | "failed"
+  | "closed";
 
 /** A member of the group. */
 export interface MemberInfo {
   readonly id: NodeId;
   /** The `host:port` that the group has recorded for the member. */
   readonly address: string;
-  /** A learner receives the log, but does not vote. */
-  readonly role: "voter" | "learner";
+  /** A learner is still being added. A read replica never votes. */
+  readonly role: "voter" | "learner" | "replica";
+  /** The member's `metadata` option, unless that is empty or has not been replicated to this node yet. */
+  readonly metadata?: Metadata;
 }
 
 /** A member, as this node sees it. */
@@ -53,7 +65,7 @@ export interface NodeStatus {
   readonly appliedIndex: number;
   /** The last entry that the snapshot covers. */
   readonly snapshotIndex: number;
-  /** Number of commands that the state includes, which is the `index` of the last one. */
+  /** The `index` of the last command that the state includes. */
   readonly appliedCommands: number;
   /** Number of calls that have not settled. */
   readonly pendingCalls: number;

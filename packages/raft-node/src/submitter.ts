@@ -2,7 +2,7 @@ import { type MessageLoop, NO_NODE } from "@chronik/raft-core";
 import { type BatchCommand, type BatchHeader, encodeBatch, setFloor, withoutCommands } from "./batch.ts";
 import type { Call, CallOptions, Calls } from "./calls.ts";
 import { show } from "./checks.ts";
-import { CommandRejection } from "./errors.ts";
+import { CommandRejection, RaftNodeError } from "./errors.ts";
 import type { BatchListener } from "./replica.ts";
 import type { KeptResult, Session } from "./sessions.ts";
 import { ELECTION_TIMEOUT_TICKS } from "./timing.ts";
@@ -22,8 +22,9 @@ const DEPOSED = "this node no longer leads in the term in which the command was 
 /** The options of `submit`. */
 export interface SubmitOptions extends CallOptions {
   /**
-   * Identifies the command across retries, on any node. If a recent command had the same id, this one is not applied,
-   * and the call gets the earlier result. At most 256 characters, such as a UUID.
+   * Identifies the command across retries, on any node. If an earlier command had the same id, this one is not applied:
+   * the call gets the earlier result, or rejects with `requestIdReused` if the commands differ. At most 256 characters.
+   * Prefer `crypto.randomUUIDv7()`, which protects a retry at any age. Other ids are forgotten after 2.4 million more.
    */
   readonly requestId?: string | undefined;
 }
@@ -34,6 +35,8 @@ export interface SubmitterOptions {
   readonly pendingBytesMax: number;
   readonly calls: Calls;
   readonly loop: () => MessageLoop;
+  /** Whether commands have to stay in the queue for now. */
+  readonly isPaused: () => boolean;
 }
 
 interface Submission extends BatchCommand {
@@ -76,7 +79,6 @@ export class Submitter {
   /** The next batch to propose. It is lower than `#nextSequence` during a retransmission. */
   #unsentSequence = 1;
   #isFlushDue = false;
-  #isPaused = false;
   #ticks = 0;
   #ticksWithoutProgress = 0;
   /** The commit index when the timeout passed. The batches count as lost if applying it has not brought them. */
@@ -122,9 +124,7 @@ export class Submitter {
     this.#flushSoon();
   }
 
-  /** @param isPaused Keeps commands in the queue until a later tick. */
-  tick(isPaused: boolean): void {
-    this.#isPaused = isPaused;
+  tick(): void {
     this.#dropAbandoned();
     const { role, commit, applied } = this.#options.loop().basicStatus();
     const oldest = this.#batches[0];
@@ -213,7 +213,7 @@ export class Submitter {
 
   #mayPropose(): boolean {
     const hasCapacity = this.#proposedBytes < PROPOSED_BYTES_MAX && this.#batches.length < PROPOSED_BATCHES_MAX;
-    return this.#queue.length > 0 && hasCapacity && !this.#isPaused;
+    return this.#queue.length > 0 && hasCapacity && !this.#options.isPaused();
   }
 
   /** Proposes the head of the queue as a new batch. If that is rejected, the commands stay in the queue. */
@@ -265,8 +265,10 @@ function failDiscarded(calls: readonly Call[]): void {
 function settleFrom(call: Call, result: KeptResult): void {
   if (result === null) {
     call.outcome = "applied";
-    call.fail("resultUnavailable", "the command was applied, but its result was too large or could not be encoded");
+    call.fail("resultUnavailable", "the command was applied, but its result is too old, too large or not encodable");
   } else if (typeof result === "object" && "message" in result) {
-    call.reject(new CommandRejection(result.message, { code: result.code }));
+    const { message, code, failure } = result;
+    const outcome = failure === "requestExpired" ? "unknown" : "notApplied";
+    call.reject(failure ? new RaftNodeError(failure, message, { outcome }) : new CommandRejection(message, { code }));
   } else call.resolve(decodeValue(result));
 }

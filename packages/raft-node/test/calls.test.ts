@@ -43,7 +43,10 @@ test(
     const node = cluster.start(follower);
     expect(node.status().snapshotIndex).toBe(snapshotIndex);
     expect(await node.submit("a", { requestId: "1" })).toBe(1);
-    await expect(node.submit("b", { requestId: "2" })).rejects.toMatchObject({ message: "not allowed", code: "E_NO" });
+    await expect(node.submit("rejected", { requestId: "2" })).rejects.toMatchObject({
+      message: "not allowed",
+      code: "E_NO",
+    });
     expect(cluster.machine(follower).entries).toEqual(["a"]);
   }),
 );

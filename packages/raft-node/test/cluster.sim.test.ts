@@ -1,7 +1,7 @@
 import { SeededRandom } from "@chronik/testkit";
 import { seeds } from "@chronik/testkit/test-size";
 import { expect, test } from "vitest";
-import { RaftNodeError } from "../src/index.ts";
+import { type ApplyContext, RaftNodeError, type RestoreContext } from "../src/index.ts";
 import type { TestCluster } from "../src/testing/index.ts";
 import { Journal, sleep, useSimulatedTime } from "./journal.ts";
 
@@ -20,6 +20,37 @@ class SlowJournal extends Journal {
   override async *snapshot(): AsyncGenerator<unknown> {
     await sleep(20);
     yield* this.entries;
+  }
+}
+
+interface Stored {
+  readonly entries: unknown[];
+  readonly position?: string;
+}
+
+/** Keeps its state on a disk that loses recent writes whenever a process ends. */
+class StoredJournal extends Journal {
+  readonly #writes: Stored[];
+
+  constructor(writes: Stored[], random: SeededRandom) {
+    super();
+    writes.length = Math.max(1, writes.length - random.pick([0, 0, 3, 100]));
+    this.#writes = writes;
+    this.entries = [...writes.at(-1)!.entries];
+  }
+
+  storedPosition = () => this.#writes.at(-1)!.position;
+  storedResult = (index: number) => index;
+
+  override apply(command: unknown, context?: ApplyContext): unknown {
+    const result = super.apply(command);
+    this.#writes.push({ entries: [...this.entries], position: context!.position });
+    return result;
+  }
+
+  override async restore(records: AsyncIterable<unknown>, context?: RestoreContext): Promise<void> {
+    await super.restore(records);
+    this.#writes.push({ entries: [...this.entries], position: context!.position });
   }
 }
 
@@ -53,12 +84,13 @@ class Run {
   async fault(): Promise<void> {
     const { cluster, random } = this;
     const id = random.chance(0.5) ? await cluster.leader() : random.pick(this.ids);
-    const choice = random.below(8);
+    const choice = random.below(9);
     if (choice === 0) cluster.partition([id]);
     else if (choice === 1) cluster.loseMessages(0.2);
     else if (choice === 2) cluster.kill(id);
     else if (choice === 3) for (const each of this.ids) cluster.kill(each);
     else if (choice === 4) await cluster.node(id).close();
+    else if (choice === 8) await cluster.node(id).transferLeadership(random.pick(this.ids));
     else await this.#change(id, choice);
     await sleep(random.below(800));
     cluster.heal();
@@ -90,16 +122,27 @@ class Run {
     cluster.loseMessages(random.pick([0, 0.1]));
     if (choice === 5) {
       cluster.kill(id, { loseDisk: true });
-      cluster.start(id);
-      await node.replace(id);
+      if (random.chance(0.5)) await this.#join(id);
+      else {
+        cluster.start(id);
+        await node.replace(id);
+      }
     } else if (this.ids.length > 3) {
       this.ids = this.ids.filter((each) => each !== id);
       await node.remove(id);
     } else {
-      cluster.start(++this.#lastId);
-      await node.add(this.#lastId, cluster.address(this.#lastId));
+      if (random.chance(0.5)) await this.#join(++this.#lastId);
+      else {
+        cluster.start(++this.#lastId);
+        await node.add(this.#lastId, cluster.address(this.#lastId));
+      }
       this.ids.push(this.#lastId);
     }
+  }
+
+  async #join(id: number): Promise<void> {
+    const node = this.cluster.start(id, { seeds: this.ids, metadata: { id } });
+    while (!["follower", "leader"].includes(node.status().state)) await sleep(10);
   }
 
   async #read(): Promise<void> {
@@ -158,7 +201,12 @@ for (const seed of seeds(24)) {
   test(
     `commands are applied once, in order and linearizably under faults, seed ${seed}`,
     simulated(async () => {
-      const machine = () => (seed % 2 === 0 ? new Journal() : new SlowJournal());
+      const disks = new Map<number, Stored[]>();
+      const random = new SeededRandom(seed);
+      const machine = (id: number) => {
+        if (seed % 3 === 2) return new StoredJournal(disks.getOrInsert(id, [{ entries: [] }]), random);
+        return seed % 3 === 0 ? new Journal() : new SlowJournal();
+      };
       const { cluster } = await start({ seed, machine, snapshotIntervalCommands: 60 });
       const run = new Run(cluster, seed);
       run.workOnLeaders();

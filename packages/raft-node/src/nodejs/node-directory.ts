@@ -1,7 +1,7 @@
 /**
  * A node's directory:
  *
- *     node.json    the format, the node's id, storage id, group and last session
+ *     node.json    the format, the node's id, storage id, group and last session, and notes on its state
  *     raft/        the Raft log
  *     raft-end     how far that log was durable
  *     snapshots/   the snapshot files
@@ -18,7 +18,7 @@ import { DurableRaftLog } from "@chronik/wal/raft";
 import { messageOf, RaftNodeError } from "../errors.ts";
 import { replacementAdvice, storageFailure } from "../failures.ts";
 import type { NodeId } from "../members.ts";
-import type { Group, Storage } from "../ports.ts";
+import type { Group, StateNotes, Storage } from "../ports.ts";
 import { waitAtMost } from "../timing.ts";
 import { type LogDisk, logDiskOf } from "./log-disk.ts";
 import { SnapshotDirectory } from "./snapshot-directory.ts";
@@ -33,6 +33,7 @@ interface Identity {
   readonly storageId: number;
   readonly group: Group;
   readonly session: number;
+  readonly notes?: StateNotes;
 }
 
 /**
@@ -105,6 +106,13 @@ function storageOf(opened: OpenedDirectory): Storage {
     join(group) {
       writeIdentity(path, { ...identity, group });
       identity = { ...identity, group };
+    },
+    get notes(): StateNotes {
+      return identity.notes ?? {};
+    },
+    setNotes(notes) {
+      writeIdentity(path, { ...identity, notes });
+      identity = { ...identity, notes };
     },
     log,
     files: new SnapshotDirectory(snapshots),

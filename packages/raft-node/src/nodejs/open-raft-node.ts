@@ -2,11 +2,19 @@ import { randomInt } from "node:crypto";
 import { resolve } from "node:path";
 import { types } from "node:util";
 import type { Meter } from "@opentelemetry/api";
-import { checkKeys, show } from "../checks.ts";
+import { checkKeys, flag, show } from "../checks.ts";
 import type { StateMachine } from "../machine.ts";
-import { compareIds, type NodeId, nodeIdOf, parseAddress } from "../members.ts";
+import { checkReachable, compareIds, type Metadata, type NodeId, nodeIdOf, parseAddress } from "../members.ts";
 import { NodeRuntime } from "../node-runtime.ts";
-import { checkMachine, type NodeSettings, TUNING_KEYS, type TuningOptions, tuningOf, versionOf } from "../options.ts";
+import {
+  checkMachine,
+  metadataOf,
+  type NodeSettings,
+  TUNING_KEYS,
+  type TuningOptions,
+  tuningOf,
+  versionOf,
+} from "../options.ts";
 import { RaftNode } from "../raft-node.ts";
 import { openDirectory } from "./node-directory.ts";
 import { checkOwnCertificate, type Security, type SecurityOptions, securityOf } from "./security.ts";
@@ -26,6 +34,15 @@ export interface RaftNodeOptions<Command = any, Result = unknown> extends Tuning
    * directories. A node that is not listed waits to be added. Later starts take the members from the log.
    */
   readonly bootstrap?: Readonly<Record<NodeId, string>> | ReadonlyMap<NodeId, string> | undefined;
+  /**
+   * The `host:port` of some members, which may include this node. With an empty directory, the node joins their group
+   * without a call of `add`. If the group has a member with the same id and address, the node replaces it.
+   */
+  readonly seeds?: readonly string[] | undefined;
+  /** Makes the node join as a member that serves all calls, but never votes or leads. Default false. */
+  readonly readReplica?: boolean | undefined;
+  /** What `status().members` shows about this node on every member. At most 4 KiB as JSON. */
+  readonly metadata?: Metadata | undefined;
   /** The `host:port` at which the other nodes reach this one. Default: its entry in `bootstrap`. */
   readonly address?: string | undefined;
   /** The `host:port` to listen on, such as `0.0.0.0:7000` in a container. Default: `address`. */
@@ -34,7 +51,10 @@ export interface RaftNodeOptions<Command = any, Result = unknown> extends Tuning
   readonly meter?: Meter | undefined;
 }
 
-const KEYS = ["id", "directory", "machine", "bootstrap", "address", "listen", "secret", "tls", "insecure", "meter"];
+const KEYS = [
+  ...["id", "directory", "machine", "bootstrap", "seeds", "readReplica", "metadata", "address", "listen"],
+  ...["secret", "tls", "insecure", "meter"],
+];
 
 /**
  * Opens a node's directory and port, and starts the node. It does not wait for the other nodes, or for the state to be
@@ -77,10 +97,7 @@ export async function openRaftNode<Command, Result>(
 function settingsOf(options: RaftNodeOptions, security: Security): NodeSettings {
   const id = nodeIdOf(options.id);
   const checkAddress = (address: string, name: string): void => {
-    const { host } = parseAddress(address, name);
-    if (host === "0.0.0.0" || host === "::") {
-      throw new TypeError(`${name} must be one that other nodes can reach, not ${address}; put that in listen`);
-    }
+    checkReachable(address, name);
     security.checkAddress(address, name);
   };
   const bootstrap = votersOf(options.bootstrap);
@@ -89,7 +106,13 @@ function settingsOf(options: RaftNodeOptions, security: Security): NodeSettings 
   if (address === undefined) throw new TypeError(`set address, because bootstrap has no entry for node ${id}`);
   checkAddress(address, "address");
   if (options.tls !== undefined) checkOwnCertificate(options.tls, address);
-  const { machine, meter } = options;
+  const { machine, meter, seeds = [] } = options;
+  if (!Array.isArray(seeds)) throw new TypeError(`seeds must be an array of addresses, not ${show(seeds)}`);
+  for (const seed of seeds) checkAddress(seed, "a seed");
+  const isReadReplica = flag(options.readReplica, "readReplica");
+  if (isReadReplica && bootstrap.some((voter) => voter.id === id)) {
+    throw new TypeError(`node ${id} is a read replica, so bootstrap must not list it`);
+  }
   if (meter !== undefined && typeof meter?.createObservableGauge !== "function") {
     throw new TypeError("meter must be an OpenTelemetry Meter, as returned by getMeter");
   }
@@ -101,6 +124,9 @@ function settingsOf(options: RaftNodeOptions, security: Security): NodeSettings 
     machine: checkMachine(machine),
     version: versionOf(machine),
     bootstrap,
+    seeds: [...seeds],
+    isReadReplica,
+    metadata: metadataOf(options.metadata),
     checkAddress,
     meter,
   };

@@ -54,6 +54,8 @@ async function recover(storage: Storage, id: NodeId): Promise<void> {
     if (result.reason === "soleVoter") return;
     throw new RaftNodeError("changeRejected", `node ${id} is not a member according to ${location}; use another node`);
   }
+  // A state on disk may have commands that the log lacks, whose indexes will be used again.
+  storage.setNotes({});
   // A new group id keeps the nodes of the old group from becoming peers, or from removing this one.
   storage.join({ id: randomInt(1, 2 ** 31), joinedAtIndex: result.report.configurationIndex });
   await appendDurably(log, result.write);

@@ -12,6 +12,7 @@ test("a transfer that restarts makes no progress until it is further than before
     location: "its directory",
     session: 1,
     term: () => term,
+    isDigesting: () => false,
     onTaken() {},
   });
   const progress: number[] = [];

@@ -16,6 +16,8 @@ export interface FileSnapshotStoreOptions {
   readonly session: number;
   /** Returns the term of the latest leader. */
   readonly term: () => number;
+  /** Whether a digest is reading the state machine. */
+  readonly isDigesting: () => boolean;
   /** Called when a snapshot is written. */
   readonly onTaken: (times: SnapshotTimes) => void;
 }
@@ -38,6 +40,8 @@ export class FileSnapshotStore implements SnapshotStore {
   #busyCount = 0;
   readonly #options: FileSnapshotStoreOptions;
   readonly #work = new Set<Promise<unknown>>();
+  /** The snapshots that backups are reading, by name. */
+  readonly #pinned = new Map<string, { count: number; isRemoved: boolean }>();
   #taking: Promise<unknown> | null = null;
   #receiving: SnapshotWriter | null = null;
   #furthestOffset = 0;
@@ -59,11 +63,12 @@ export class FileSnapshotStore implements SnapshotStore {
 
   /** Describes a snapshot that did not fit, unless the node has continued without it. */
   get spaceProblem(): string | null {
-    return this.#shortage?.atCommands === this.#options.replica.commands ? this.#shortage.message : null;
+    return this.#shortage?.atCommands === this.#options.replica.state.commands ? this.#shortage.message : null;
   }
 
   take(): Promise<StoredSnapshot> {
-    const { replica, onTaken } = this.#options;
+    const { replica, isDigesting, onTaken } = this.#options;
+    if (isDigesting()) throw new Error("a digest of the state is in progress");
     const startMs = performance.now();
     const capture = replica.capture();
     const state = Promise.resolve(capture.state);
@@ -105,7 +110,22 @@ export class FileSnapshotStore implements SnapshotStore {
   }
 
   remove({ name }: StoredSnapshot): Promise<void> {
-    return this.#track(this.#options.files.remove(name));
+    const pin = this.#pinned.get(name);
+    if (pin === undefined) return this.#track(this.#options.files.remove(name));
+    pin.isRemoved = true;
+    return Promise.resolve();
+  }
+
+  /** Keeps a snapshot's file until the result is disposed. After a stop, the next start removes it. */
+  pin(snapshot: StoredSnapshot): AsyncDisposable {
+    const pin = this.#pinned.getOrInsert(snapshot.name, { count: 0, isRemoved: false });
+    pin.count++;
+    const release = async (): Promise<void> => {
+      if (--pin.count > 0) return;
+      this.#pinned.delete(snapshot.name);
+      if (pin.isRemoved && !this.#isStopped) await this.remove(snapshot);
+    };
+    return { [Symbol.asyncDispose]: release };
   }
 
   /** Abandons unfinished snapshots. Resolves once no file is in use. */
@@ -137,14 +157,14 @@ export class FileSnapshotStore implements SnapshotStore {
     return SnapshotWriter.create(this.#options.files, `${this.#options.session}-${++this.#fileCount}.snapshot`);
   }
 
-  async #write({ header, requests }: Capture, state: unknown): Promise<StoredSnapshot> {
+  async #write({ header, records: own }: Capture, state: unknown): Promise<StoredSnapshot> {
     // Start the records first. A stream or a generator releases its resources only if its iteration has begun.
     const records = iterableOf(typeof state === "function" ? await state() : state);
     let writer: SnapshotWriter | undefined;
     const begin = async (): Promise<SnapshotWriter> => {
       writer = await this.#create();
       await writer.addRecord(header);
-      for (const request of requests) await writer.addRecord(encodeValue(request, "a request"));
+      for (const record of own) await writer.addRecord(encodeValue(record, "a request"));
       return writer;
     };
     const add = (record: unknown): Promise<void> | undefined => {
@@ -193,7 +213,7 @@ export class FileSnapshotStore implements SnapshotStore {
       const { location, replica } = this.#options;
       const space = `${Math.ceil(totalBytes / 2 ** 20)} MiB of free space`;
       const message = `the disk of ${location} is too full for the leader's snapshot, which needs ${space}`;
-      this.#shortage = { message, atCommands: replica.commands };
+      this.#shortage = { message, atCommands: replica.state.commands };
       throw new Error(message, { cause: error });
     }
   }

@@ -19,6 +19,8 @@ export interface SnapshotScheduleOptions {
   readonly members: () => readonly Member[];
   /** When a snapshot times out unless it makes further progress. */
   readonly deadlineMs: () => number;
+  /** Whether the state machine cannot be captured now. */
+  readonly mustWait: () => boolean;
   readonly events: NodeEvents;
   readonly counters: Counters;
 }
@@ -29,11 +31,17 @@ export class SnapshotSchedule {
   /** The calls whose timeout starts again with every progress. */
   readonly #openEnded = new Set<Call<SnapshotInfo>>();
   #isTaking = false;
+  #requestCount = 0;
   /** How long the last snapshot took to write, until it has been reported. */
   #durationMs = 0;
 
   constructor(options: SnapshotScheduleOptions) {
     this.#options = options;
+  }
+
+  /** Whether the message loop has been asked for a snapshot, which it takes once the state machine is idle. */
+  get isRequested(): boolean {
+    return this.#requestCount > 0;
   }
 
   /** Every member sees the same growth, and takes its snapshots at its own fraction of the interval. */
@@ -91,9 +99,13 @@ export class SnapshotSchedule {
 
   /** Resolves once the log's reference to the snapshot is durable too. */
   async #take(): Promise<SnapshotInfo> {
-    const { log, events } = this.#options;
+    const { log, events, mustWait } = this.#options;
     const loop = this.#options.loop();
-    await new Promise<void>((resolve, reject) => loop.takeSnapshot((error) => (error ? reject(error) : resolve())));
+    while (loop.running && mustWait()) await sleep(5);
+    this.#requestCount++;
+    const error = await new Promise<RaftError | null>((resolve) => loop.takeSnapshot(resolve));
+    this.#requestCount--;
+    if (error !== null) throw error;
     const { snapshotIndex } = loop.status();
     // The loop holds back a write while too many are in flight.
     while (loop.running && (log.snapshot()?.index ?? 0) < snapshotIndex) await sleep(5);

@@ -29,10 +29,10 @@ export function checkedMachine(machine: StateMachine, options: CheckedMachineOpt
   const applyAndReload = async (command: unknown, context: ApplyContext): Promise<unknown> => {
     try {
       const result = await machine.apply(command, context);
-      await reload(machine, context.version, options);
+      await reload(machine, context, options);
       return result;
     } catch (error) {
-      if (isRejection(error)) await reload(machine, context.version, options);
+      if (isRejection(error)) await reload(machine, context, options);
       throw error;
     }
   };
@@ -40,6 +40,9 @@ export function checkedMachine(machine: StateMachine, options: CheckedMachineOpt
     apply: (command, context) =>
       context.index === options.reloadIndex ? applyAndReload(command, context) : machine.apply(command, context),
     restore: (records, context) => machine.restore(records, context),
+    ...(machine.digest && { digest: machine.digest.bind(machine) }),
+    ...(machine.storedPosition && { storedPosition: machine.storedPosition.bind(machine) }),
+    ...(machine.storedResult && { storedResult: machine.storedResult.bind(machine) }),
     snapshot(context) {
       const state = machine.snapshot(context);
       return isThenable(state) ? state.then(delay) : delay(state);
@@ -47,7 +50,8 @@ export function checkedMachine(machine: StateMachine, options: CheckedMachineOpt
   };
 }
 
-async function reload(machine: StateMachine, inEffect: number, options: CheckedMachineOptions): Promise<void> {
+async function reload(machine: StateMachine, context: ApplyContext, options: CheckedMachineOptions): Promise<void> {
+  const { version: inEffect, position } = context;
   const { version: own, isWritingSnapshot, onFailure } = options;
   while (isWritingSnapshot()) await sleep(1);
   const records: Encoded[] = [];
@@ -70,7 +74,7 @@ async function reload(machine: StateMachine, inEffect: number, options: CheckedM
     for (const record of records) yield decodeValue(record);
   }
   try {
-    await machine.restore(decoded(), { version });
+    await machine.restore(decoded(), { version, position });
   } catch (cause) {
     onFailure(new RaftNodeError("machineFailed", `restore failed: ${messageOf(cause)}`, { cause }));
   }

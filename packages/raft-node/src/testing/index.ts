@@ -1,1 +1,1 @@
-export { createTestCluster, type TestCluster, type TestClusterOptions } from "./test-cluster.ts";
+export { createTestCluster, type TestCluster, type TestClusterOptions, type TestNodeOptions } from "./test-cluster.ts";

@@ -1,5 +1,5 @@
 import { decodeStoredSnapshot, MemoryLog, type Random } from "@chronik/raft-core";
-import type { Files, Group, Storage } from "../ports.ts";
+import type { Files, Group, StateNotes, Storage } from "../ports.ts";
 
 /** The storage of a test node. It outlives the node, and a crash loses writes that were not yet acknowledged. */
 export class MemoryDisk {
@@ -7,6 +7,7 @@ export class MemoryDisk {
   #files = new Map<string, Buffer>();
   #log = new MemoryLog({ schedule: (task) => void setImmediate(task) });
   #group: Group;
+  #notes: StateNotes = {};
   #session = 0;
 
   constructor(storageId: number) {
@@ -21,6 +22,7 @@ export class MemoryDisk {
     this.#files = new Map([...this.#files].filter(([name]) => name === current));
     const log = this.#log;
     const group = (): Group => this.#group;
+    const notes = (): StateNotes => this.#notes;
     return {
       location: "its directory",
       storageId: this.#storageId,
@@ -30,6 +32,12 @@ export class MemoryDisk {
       },
       join: (joined) => {
         this.#group = joined;
+      },
+      get notes(): StateNotes {
+        return notes();
+      },
+      setNotes: (given) => {
+        if (log === this.#log) this.#notes = given;
       },
       log,
       files: filesIn(this.#files),

@@ -1,10 +1,18 @@
 import type { Random } from "@chronik/raft-core";
-import { checkKeys, show } from "../checks.ts";
+import { checkKeys, flag, show } from "../checks.ts";
 import type { RaftNodeError } from "../errors.ts";
 import type { StateMachine } from "../machine.ts";
-import { parseAddress } from "../members.ts";
+import { type Metadata, parseAddress } from "../members.ts";
 import { NodeRuntime } from "../node-runtime.ts";
-import { checkMachine, TUNING_KEYS, type Tuning, type TuningOptions, tuningOf, versionOf } from "../options.ts";
+import {
+  checkMachine,
+  metadataOf,
+  TUNING_KEYS,
+  type Tuning,
+  type TuningOptions,
+  tuningOf,
+  versionOf,
+} from "../options.ts";
 import { RaftNode } from "../raft-node.ts";
 import { sleep } from "../timing.ts";
 import { checkedMachine } from "./checked-machine.ts";
@@ -25,6 +33,14 @@ export interface TestClusterOptions<Machine extends StateMachine> extends Tuning
   readonly timeoutMs?: number | undefined;
   /** Default 100. */
   readonly snapshotIntervalCommands?: number | undefined;
+}
+
+/** The options of one start of a test node. They mean the same as those of a real node. */
+export interface TestNodeOptions {
+  /** The ids of the nodes through which it joins. */
+  readonly seeds?: readonly number[] | undefined;
+  readonly readReplica?: boolean | undefined;
+  readonly metadata?: Metadata | undefined;
 }
 
 type NodeOf<Machine extends StateMachine> = RaftNode<
@@ -115,7 +131,13 @@ export class TestCluster<Machine extends StateMachine> {
    * Starts a stopped node on its disk, or a new node that waits for `add`, with a new state machine. Once a restarted
    * node has caught up, its state passes through `snapshot` and `restore`, so that a test shows what they lose.
    */
-  start(id: number): NodeOf<Machine> {
+  start(id: number, options: TestNodeOptions = {}): NodeOf<Machine> {
+    checkKeys(options, "the options of start", ["seeds", "readReplica", "metadata"]);
+    const joining = {
+      seeds: (options.seeds ?? []).map((seed) => this.address(seed)),
+      isReadReplica: flag(options.readReplica, "readReplica"),
+      metadata: metadataOf(options.metadata),
+    };
     const address = this.address(id);
     if (this.#running().includes(id)) throw new Error(`node ${id} is running; kill it first`);
     const machine = this.#createMachine(id);
@@ -131,17 +153,17 @@ export class TestCluster<Machine extends StateMachine> {
     // Without kept entries, a node that falls behind is sent a snapshot, and restores it over its state.
     const tuning = { ...this.#tuning, keepEntries: 0, checkAddress: parseAddress };
     let runtime!: NodeRuntime;
-    const applied = [...this.#processes.values()].map((process) => process.runtime.replica.commands);
+    const applied = [...this.#processes.values()].map((process) => process.runtime.replica.state.commands);
     const checked = checkedMachine(machine, {
       version,
       reloadIndex: isRestart ? Math.max(...applied) : 0,
-      isWritingSnapshot: () => runtime.end === null && runtime.store.isBusy,
+      isWritingSnapshot: () => runtime.end === null && (runtime.store.isBusy || runtime.digests.running !== null),
       onFailure: (error) => {
         if (error.code === "snapshotFailed") node.emit("warning", error);
         else this.#failure ??= error;
       },
     });
-    const settings = { ...tuning, id, address, machine: checked, version, bootstrap };
+    const settings = { ...tuning, ...joining, id, address, machine: checked, version, bootstrap };
     const storage = disk.open();
     const ports = { storage, network: this.#network.open(address, storage.storageId), random: this.#random };
     const node: NodeOf<Machine> = new RaftNode((events) => (runtime = new NodeRuntime(settings, ports, events)));
@@ -149,7 +171,8 @@ export class TestCluster<Machine extends StateMachine> {
       if (node.listenerCount("error") === 1) this.#failure ??= error;
     });
     node.on("warning", (warning) => {
-      if (node.listenerCount("warning") === 1 && warning.code === "snapshotFailed") this.#failure ??= warning;
+      const isFailure = warning.code === "snapshotFailed" || warning.code === "diverged";
+      if (node.listenerCount("warning") === 1 && isFailure) this.#failure ??= warning;
     });
     this.#processes.set(id, { node, runtime, machine });
     return node;
@@ -220,7 +243,7 @@ export class TestCluster<Machine extends StateMachine> {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  /** Stops all nodes. Rejects if a node or a snapshot has failed, unless the test listened for that event. */
+  /** Stops all nodes. Rejects if a node or a snapshot has failed or a node has diverged, unless the test listened. */
   async close(): Promise<void> {
     for (const id of this.#processes.keys()) this.kill(id);
     await Promise.all(this.#stopping);

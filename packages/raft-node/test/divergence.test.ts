@@ -1,0 +1,203 @@
+import { expect, test } from "vitest";
+import type { RaftNodeError, StateMachine } from "../src/index.ts";
+import type { TestCluster } from "../src/testing/index.ts";
+import { Journal, sleep, useSimulatedTime } from "./journal.ts";
+
+const { simulated, start } = useSimulatedTime();
+
+/** Returns a journal whose methods are replaced. */
+const journal = (changes: Partial<StateMachine> & ThisType<Journal>) =>
+  Object.assign(new Journal(), changes) as Journal;
+
+function watch(cluster: TestCluster<Journal>, ids = [1, 2, 3], warnings: string[] = []): string[] {
+  for (const id of ids) cluster.node(id).on("warning", ({ code }: RaftNodeError) => warnings.push(`${id} ${code}`));
+  return warnings;
+}
+
+const serving = async (cluster: TestCluster<Journal>) => {
+  const reads = cluster.nodes.map((node) => node.read(() => [node.id]).catch(() => []));
+  return (await Promise.all(reads)).flat();
+};
+
+for (const role of ["leader", "follower"] as const) {
+  test(
+    `a ${role} with another result stops serving, names the command, and still votes`,
+    simulated(async () => {
+      let faulty = 0;
+      const machine = (id: number) =>
+        journal({
+          apply(command) {
+            return this.entries.push(command) + Number(id === faulty && command === "new");
+          },
+        });
+      const started = await start({ machine });
+      const { cluster, other } = started;
+      faulty = started[role];
+      const warnings = watch(cluster);
+      let work: AbortSignal | undefined;
+      cluster.node(faulty).whileLeader(({ signal }) => (work = signal));
+      const followed = Array.fromAsync(cluster.node(faulty).follow(0)).catch((error) => error.code);
+      for (const command of ["a", "b", "new", "c"]) await cluster.node(other).submit(command);
+      await sleep(300);
+      expect(warnings).toEqual([`${faulty} diverged`]);
+      expect(cluster.node(faulty).status().problem).toContain("result of command 3 differs");
+      await expect(cluster.node(faulty).submit("d")).rejects.toMatchObject({ code: "diverged", outcome: "notApplied" });
+      expect([await followed, work?.aborted ?? true]).toEqual(["diverged", true]);
+      // Equal states do not make up for the result.
+      await sleep(3000);
+      expect(await serving(cluster)).toEqual([1, 2, 3].filter((id) => id !== faulty));
+      cluster.kill(6 - faulty - other);
+      expect(await cluster.node(other).submit("e")).toBe(5);
+      expect(await cluster.leader()).toBe(other);
+    }),
+  );
+}
+
+test(
+  "if all states differ, only the leader serves, and it can replace the others",
+  simulated(async () => {
+    let isFixed = false;
+    const machine = (id: number) =>
+      journal({
+        apply(command) {
+          this.entries.push(isFixed ? command : id);
+        },
+      });
+    const { cluster, leader, follower, other } = await start({ machine });
+    watch(cluster);
+    await cluster.node(1).submit("a");
+    await sleep(3000);
+    expect(await serving(cluster)).toEqual([leader]);
+    expect(cluster.node(other).status().problem).toContain("state after command 1 differs");
+    isFixed = true;
+    await cluster.node(leader).snapshot();
+    for (const id of [follower, other]) {
+      cluster.kill(id, { loseDisk: true });
+      cluster.start(id);
+      await cluster.node(leader).replace(id);
+    }
+    await sleep(3000);
+    expect(await serving(cluster)).toEqual([1, 2, 3]);
+  }),
+);
+
+test(
+  "after a restart, a node that differed serves only if its state has become equal",
+  simulated(async () => {
+    let faulty = 0;
+    const machine = (id: number) =>
+      journal({
+        apply(command) {
+          this.entries.push(id === faulty ? "wrong" : command);
+        },
+      });
+    const { cluster, leader, follower } = await start({ machine });
+    faulty = follower;
+    watch(cluster);
+    await cluster.node(leader).submit("a");
+    await sleep(3000);
+    const restartAndRead = () => {
+      cluster.kill(follower);
+      const node = cluster.start(follower);
+      watch(cluster, [follower]);
+      return node.read(() => [...cluster.machine(follower).entries]);
+    };
+    await expect(restartAndRead()).rejects.toMatchObject({ code: "diverged" });
+    faulty = 0;
+    expect(await restartAndRead()).toEqual(["a"]);
+    expect(cluster.node(follower).status().problem).toBeNull();
+  }),
+);
+
+test(
+  "a restore that loses data is noticed without further commands, and fails a test cluster",
+  simulated(async () => {
+    const machine = () =>
+      journal({
+        async restore(records) {
+          this.entries = (await Array.fromAsync(records)).slice(1);
+        },
+      });
+    const { cluster, leader, follower } = await start({ machine });
+    await cluster.node(leader).submit("a");
+    await sleep(1000);
+    await cluster.node(follower).snapshot();
+    cluster.kill(follower);
+    cluster.start(follower);
+    await sleep(3000);
+    await expect(cluster.close()).rejects.toMatchObject({ code: "diverged" });
+    cluster.close = async () => {};
+  }),
+);
+
+const HARMLESS: Record<string, [(id: number) => Journal, string[]]> = {
+  "another order of records": [
+    (id) =>
+      journal({
+        snapshot() {
+          return id === 1 ? this.entries.toReversed() : this.entries;
+        },
+      }),
+    [],
+  ],
+  "a time in the snapshot": [
+    (id) => journal({ snapshot: () => [{ savedAt: Math.floor(Date.now() / 1000) + id }] }),
+    ["notComparable", "notComparable"],
+  ],
+  "another layout of bytes": [(id) => journal({ snapshot: () => Buffer.of(id) }), ["notComparable", "notComparable"]],
+  "local data that digest leaves out": [(id) => journal({ snapshot: () => [id], digest: () => ["same"] }), []],
+};
+
+for (const [name, [machine, expected]] of Object.entries(HARMLESS)) {
+  test(
+    `${name} stops no node`,
+    simulated(async () => {
+      const { cluster } = await start({ machine });
+      const warnings = watch(cluster);
+      for (const command of ["a", "b", "c"]) {
+        await cluster.node(1).submit(command);
+        await sleep(3000);
+      }
+      expect(warnings.map((warning) => warning.slice(2))).toEqual(expected);
+      expect(await serving(cluster)).toEqual([1, 2, 3]);
+    }),
+  );
+}
+
+test(
+  "a digest of a large state that is not captured gives way to commands, and never overlaps a snapshot",
+  simulated(async () => {
+    const counts = { abandoned: 0, overlaps: 0 };
+    const machine = () => {
+      let isReading = false;
+      return journal({
+        async *snapshot() {
+          counts.overlaps += Number(isReading);
+          isReading = true;
+          let left = this.entries.length === 0 ? 0 : 40;
+          try {
+            for (; left > 0; left--) yield await sleep(5).then(() => left);
+          } finally {
+            counts.abandoned += Number(left > 0);
+            isReading = false;
+          }
+        },
+      });
+    };
+    const { cluster, leader } = await start({ machine, snapshotIntervalCommands: 1e6 });
+    let slowestMs = 0;
+    for (let count = 0; count < 200; count++) {
+      const startMs = performance.now();
+      await cluster.node(leader).submit(count);
+      slowestMs = Math.max(slowestMs, performance.now() - startMs);
+      await sleep(10);
+    }
+    expect(slowestMs).toBeLessThan(70);
+    expect(counts).toEqual({ abandoned: 3, overlaps: 0 });
+    for (let count = 0; count < 150; count++) {
+      await cluster.node(leader).submit(count);
+      await cluster.node(1 + (count % 3)).snapshot();
+    }
+    expect(counts.overlaps).toBe(0);
+  }),
+);
