@@ -4,5 +4,5 @@ import { libraryOptions } from "../../config/tsup.base.ts";
 export default defineConfig({
   ...libraryOptions,
   platform: "node",
-  entry: ["src/index.ts", "src/testing/index.ts"],
+  entry: ["src/index.ts", "src/sqlite/index.ts", "src/testing/index.ts"],
 });
