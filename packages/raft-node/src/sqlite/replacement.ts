@@ -1,10 +1,10 @@
 /** Builds the database of a snapshot next to the current one, and puts it in its place. */
 import { createHash, randomUUID } from "node:crypto";
-import { closeSync, existsSync, fsyncSync, openSync, readdirSync, renameSync, rmSync } from "node:fs";
+import { close, closeSync, existsSync, fsyncSync, openSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { types } from "node:util";
+import { promisify, types } from "node:util";
 import { Bookkeeping } from "./bookkeeping.ts";
 
 const INFIX = "-restore-";
@@ -43,8 +43,28 @@ export function stampReplacement(path: string, position: string): void {
   db.exec("COMMIT; PRAGMA wal_checkpoint(TRUNCATE)");
 }
 
-/** Moves a replacement to `path`, whose connections must be closed. */
-export function installReplacement(replacement: string, path: string): void {
+/** Moves a replacement to `path` at once. Its connections must be closed. Resolves when the old file has been freed. */
+export function installReplacement(replacement: string, path: string): Promise<void> {
+  // Freeing a large file takes long. With a descriptor open, that happens when it is closed, outside the event loop.
+  // Windows cannot replace an open file.
+  if (process.platform === "win32") return Promise.resolve(replaceFile(replacement, path));
+  const old = openSync(path, "r");
+  try {
+    replaceFile(replacement, path);
+  } catch (error) {
+    closeSync(old);
+    throw error;
+  }
+  return promisify(close)(old);
+}
+
+export async function hashOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of chunks) hash.update(chunk);
+  return hash.digest("hex");
+}
+
+function replaceFile(replacement: string, path: string): void {
   // The write-ahead log remains if another process is reading. It must not meet the new file, and the old file is
   // incomplete without it. After a crash in between, there is no database, and the node restores it again.
   if (existsSync(`${path}-wal`)) {
@@ -57,12 +77,6 @@ export function installReplacement(replacement: string, path: string): void {
   renameSync(replacement, path);
   // Otherwise a power failure could leave the old file with the write-ahead log of the new one.
   syncDirectory(path);
-}
-
-export async function hashOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
-  const hash = createHash("sha256");
-  for await (const chunk of chunks) hash.update(chunk);
-  return hash.digest("hex");
 }
 
 function syncDirectory(path: string): void {

@@ -139,8 +139,8 @@ export class SqliteMachine<Command = SqlCommand, Result = SqlResult | SqlResult[
   /** Captures the state. The records describe its schema and rows. */
   digest(context: SnapshotContext): () => AsyncIterable<unknown> {
     void context.version;
-    const capture = this.#open().capture();
-    return () => digestRecords(capture);
+    const records = this.#open().capture(digestRecords);
+    return () => records;
   }
 
   /** Replaces the database with that of a snapshot. If it fails, the database is unchanged. */
@@ -153,11 +153,13 @@ export class SqliteMachine<Command = SqlCommand, Result = SqlResult | SqlResult[
       stampReplacement(replacement, position);
       this.#file = undefined;
       file.close();
+      let freed: Promise<void>;
       try {
-        installReplacement(replacement, this.#path);
+        freed = installReplacement(replacement, this.#path);
       } finally {
         this.#file = new DatabaseFile(this.#path);
       }
+      await freed;
     } finally {
       await rm(replacement, { force: true });
     }

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, readdirSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, test } from "vitest";
@@ -155,6 +155,24 @@ describe("the digest", () => {
       digests.add((await rig.digest()).join());
     }
     expect(digests.size).toBe(commands.length);
+  });
+
+  test("reaches the last column of a wide table, and the end of a long value", async () => {
+    const rig = new Rig();
+    rig.apply(`CREATE TABLE t (${Array.from({ length: 2000 }, (_, at) => `c${at}`)}); INSERT INTO t (c0) VALUES (1)`);
+    const digests = new Set<string>();
+    for (const end of ["a", "b"]) {
+      rig.apply({ sql: "UPDATE t SET c1999 = ?", params: ["é".repeat(100_000) + end] });
+      digests.add((await rig.digest()).join());
+    }
+    expect(digests.size).toBe(2);
+  });
+
+  test("lets checkpoints resume when it is ended early", async () => {
+    const rig = filled(200);
+    for await (const _ of rig.machine.digest(CONTEXT)()) break;
+    rig.apply(fill(5000));
+    expect(statSync(rig.path).size).toBeGreaterThan(5_000_000);
   });
 
   test("describes the captured state", async () => {
