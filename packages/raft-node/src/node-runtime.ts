@@ -9,14 +9,7 @@ import { Divergence } from "./comparison/divergence.ts";
 import { StateDigests } from "./comparison/state-digests.ts";
 import { Discovery, type Introduction } from "./discovery.ts";
 import { RaftNodeError } from "./errors.ts";
-import {
-  describeFailure,
-  describeStalledLog,
-  directoryDeleted,
-  firstSnapshotFailure,
-  rolledBack,
-  storageFailure,
-} from "./failures.ts";
+import { describeFailure, directoryDeleted, firstSnapshotFailure, rolledBack, storageFailure } from "./failures.ts";
 import type { GroupState } from "./group-state.ts";
 import { startHandOver } from "./hand-over.ts";
 import { Joiner } from "./joiner.ts";
@@ -27,11 +20,12 @@ import { Membership } from "./membership.ts";
 import type { StepRequest } from "./membership-steps.ts";
 import { type Counters, observeNode } from "./metrics.ts";
 import { NodeEvents, type RaftNodeEvents } from "./node-events.ts";
-import { describeUnfinishedChange, diskProblemOf, explainTimeout, memberInfos, statusOf } from "./node-status.ts";
+import { diskProblemOf, explainTimeout, statusOf } from "./node-status.ts";
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
 import { Reader } from "./reader.ts";
 import { Replica } from "./replica.ts";
+import { Reporter } from "./reporter.ts";
 import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 import { SnapshotSchedule } from "./snapshots/snapshot-schedule.ts";
 import type { NodeStatus, SnapshotInfo } from "./status.ts";
@@ -76,6 +70,7 @@ export class NodeRuntime {
   readonly #schedule: SnapshotSchedule;
   readonly #versions: VersionRaiser;
   readonly #upkeep: Upkeep;
+  readonly #reporter: Reporter;
   readonly #counters: Counters = { leaderChanges: 0, snapshots: 0, snapshotFailures: 0 };
   readonly #stopMetrics: () => void;
   readonly #ticker: NodeJS.Timeout;
@@ -83,9 +78,6 @@ export class NodeRuntime {
   /** As of the last `leader` event. */
   #announced = this.#leadership;
   #ticks = 0;
-  #ticksAsLearner = 0;
-  #reportedMembersIndex = 0;
-  #reportedMetadata: unknown;
   #initialBytes: number | null = null;
   #creating: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
@@ -100,6 +92,7 @@ export class NodeRuntime {
     this.ports = ports;
     this.log = new WatchedLog(storage.log);
     this.#events = new NodeEvents(emitter);
+    this.#reporter = new Reporter(this, this.#events);
     this.#schedule = new SnapshotSchedule({
       ...{ id: settings.id, log: this.log, loop, events: this.#events, counters: this.#counters },
       members: () => this.discovery.members,
@@ -290,9 +283,6 @@ export class NodeRuntime {
       return this.#fail(directoryDeleted(this.settings.id, storage.location));
     }
     this.log.tick();
-    if (this.log.isStalled) this.#events.warn(new RaftNodeError("storageSlow", describeStalledLog(storage)));
-    this.#warnOfStall();
-    this.#warnOfUnfinishedChange();
     this.loop.tick();
     this.backlog.tick(this.loop, storage.log, this.replica.state.commands);
     this.submitter.tick();
@@ -305,41 +295,7 @@ export class NodeRuntime {
       this.#comparison.check().catch((cause) => this.#fail(storageFailure(cause, this.settings.id, storage.location)));
     }
     this.#upkeep.tick();
-    this.#reportMembers();
-  }
-
-  #reportMembers(): void {
-    const { metadata } = this.replica.state;
-    const { configurationIndex, commit, configuration } = this.loop.status();
-    const isFinal = configurationIndex <= commit && configuration.votersOutgoing.length === 0;
-    const hasNewMembers = configurationIndex > this.#reportedMembersIndex;
-    if (!isFinal || configurationIndex === 0 || (!hasNewMembers && metadata === this.#reportedMetadata)) return;
-    this.#reportedMembersIndex = configurationIndex;
-    this.#reportedMetadata = metadata;
-    this.#events.reportMembers(memberInfos(this));
-    if (hasNewMembers) this.bootstrap.warnIfOutgrown();
-  }
-
-  #warnOfStall(): void {
-    const { timeoutMs } = this.settings;
-    const { activity } = this.replica;
-    const { lastProgressMs } = this.store;
-    const sinceMs = Math.max(
-      activity?.sinceMs ?? 0,
-      this.store.isBusy ? lastProgressMs : 0,
-      this.digests.lastProgressMs,
-    );
-    if ((activity === null && !this.store.isBusy) || performance.now() - sinceMs < timeoutMs) return;
-    const message = `${activity?.what ?? "a snapshot"} has made no progress for ${timeoutMs} ms in the state machine`;
-    this.#events.warn(new RaftNodeError("machineSlow", message));
-  }
-
-  #warnOfUnfinishedChange(): void {
-    const message = describeUnfinishedChange(this);
-    // A call usually waits for a long restore, and promotes the node soon after it.
-    this.#ticksAsLearner = message === null || this.store.isBusy ? 0 : this.#ticksAsLearner + 1;
-    if (this.#ticksAsLearner * this.#tickMs <= this.settings.timeoutMs) return;
-    this.#events.warn(new RaftNodeError("changeUnfinished", message!));
+    this.#reporter.tick();
   }
 
   #create(voters: readonly Peer[]): void {

@@ -130,6 +130,21 @@ test(
   }),
 );
 
+test(
+  "a read replica that differs from a sole voter stops, and an idle group stops comparing",
+  simulated(async () => {
+    const machine = (id: number) => journal({ digest: () => [id === 3] });
+    const { cluster } = await start({ size: 1, machine });
+    for (const id of [2, 3]) cluster.start(id, { seeds: [1], readReplica: true });
+    const warnings = watch(cluster);
+    await sleep(5000);
+    const { commitIndex } = cluster.node(1).status();
+    await sleep(5000);
+    expect([warnings, await serving(cluster)]).toEqual([["3 diverged"], [1, 2]]);
+    expect(cluster.node(1).status().commitIndex).toBe(commitIndex);
+  }),
+);
+
 const HARMLESS: Record<string, [(id: number) => Journal, string[]]> = {
   "another order of records": [
     (id) =>

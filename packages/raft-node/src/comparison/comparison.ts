@@ -23,6 +23,7 @@ import { judge, type Verdict, type Vote } from "./verdict.ts";
 const RESULTS_MAX = 32_768;
 /** Minimum interval between digests of the state, in election timeouts. */
 const STATE_INTERVAL = 5;
+const BACKOFF_MAX = 64;
 const ADVICE = "Give the state machine a digest method that returns its logical contents";
 
 export interface DigestRequest {
@@ -68,6 +69,8 @@ export class Comparison {
   #agreedIndex: number | null = null;
   #candidate: StateDigest | null = null;
   #lastDigestMs = performance.now();
+  /** Multiplies the interval while no other node has a digest to compare. */
+  #backoff = 1;
   #isStateComparable = true;
   #isAsking = false;
 
@@ -92,7 +95,10 @@ export class Comparison {
   async check(): Promise<void> {
     const { replica, discovery, divergence, loop, ports } = this.#options;
     if (this.#isAsking || !replica.isRestored || replica.state.level === 1 || !discovery.isMember) return;
-    if (discovery.members.every(({ storage }) => storage === ports.storage.storageId)) return divergence.clear();
+    // A sole voter is right by definition. Read replicas propose the digests that they compare with it.
+    if (discovery.members.every(({ storage, isVoter }) => !isVoter || storage === ports.storage.storageId)) {
+      return divergence.clear();
+    }
     this.#isAsking = true;
     try {
       while (loop().running && (await this.#compare()));
@@ -118,7 +124,8 @@ export class Comparison {
 
   get #stateDueMs(): number {
     const { settings, states } = this.#options;
-    return Math.max(states.affordableAtMs, this.#lastDigestMs + STATE_INTERVAL * settings.electionTimeoutMs);
+    const intervalMs = this.#backoff * STATE_INTERVAL * settings.electionTimeoutMs;
+    return Math.max(states.affordableAtMs, this.#lastDigestMs + intervalMs);
   }
 
   #proposeDigestIfDue(): void {
@@ -214,6 +221,7 @@ export class Comparison {
       divergence.clear();
     }
     if (values !== "unknown") this.#judgedIndex = index;
+    this.#backoff = values === "unknown" && !divergence.isSuspected ? Math.min(2 * this.#backoff, BACKOFF_MAX) : 1;
     this.#candidate = null;
   }
 
