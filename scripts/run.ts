@@ -231,7 +231,7 @@ const commands: Record<string, () => void> = {
     run("node", [join(root, "tools/docs/examples/main.ts"), ...rest]);
   },
   upgrade() {
-    turbo("build", ...["server", "queue", "simulator"].map((name) => `--filter=@chronik/${name}`));
+    turbo("build", ...["server", "queue", "simulator", "raft-node"].map((name) => `--filter=@chronik/${name}`));
     runSource("tools/compat/upgrade/main.ts", rest);
   },
   size() {

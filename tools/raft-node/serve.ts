@@ -1,6 +1,6 @@
 /** The child's side of `node-process.ts`. */
 import { createInterface } from "node:readline";
-import { RaftNodeError } from "./built.ts";
+import type { RaftNodeError } from "../../packages/raft-node/src/index.ts";
 import type { Methods, Request, Response } from "./node-process.ts";
 
 /** Executes the parent's requests concurrently, and exits when the parent closes the pipe or dies. */
@@ -9,9 +9,10 @@ export function serve<Api extends Methods<Api>>(methods: Api): void {
     try {
       return { id, result: await methods[method as keyof Api](params as never) };
     } catch (error) {
-      if (error instanceof RaftNodeError)
-        return { id, error: `${error.code}: ${error.message}`, outcome: error.outcome };
-      return { id, error: (error as Error).stack ?? String(error) };
+      // The class may be that of an earlier release.
+      const { name, code, message, outcome, stack } = error as RaftNodeError;
+      if (name === "RaftNodeError") return { id, error: `${code}: ${message}`, outcome };
+      return { id, error: stack ?? String(error) };
     }
   };
   createInterface({ input: process.stdin })

@@ -7,11 +7,12 @@ import { runCommand, runProgram, userEnvironment } from "../../docs/examples/ste
 import { extract, ROOT } from "./history.ts";
 import { type Release, supports } from "./releases.ts";
 
-const SOURCES = { server: "apps/server", queue: "packages/queue", simulator: "packages/simulator" };
+/** `@chronik/raft-node` and its dependencies, which it does not bundle. */
+const RAFT_PACKAGES = ["raft-node", "raft-core", "transport-tcp", "wal", "crc32c"] as const;
 /** Not under `node_modules`, which the first installation in a clone deletes, even if CI has just restored it. */
 const CACHE = join(ROOT, ".turbo/releases", `${process.platform}-${process.arch}`);
 
-export type PackageName = keyof typeof SOURCES;
+export type PackageName = "server" | "queue" | "simulator" | (typeof RAFT_PACKAGES)[number];
 
 /** A directory with the tarballs of one version, and a project that has installed them. */
 export class Build {
@@ -44,7 +45,7 @@ export class Build {
   async pack(checkout: string, names: readonly PackageName[]): Promise<void> {
     mkdirSync(this.directory, { recursive: true });
     for (const name of names) {
-      const options = { cwd: join(checkout, SOURCES[name]), env: userEnvironment() };
+      const options = { cwd: join(checkout, name === "server" ? "apps" : "packages", name), env: userEnvironment() };
       await runProgram(join(checkout, "node_modules/.bin/pnpm"), ["pack", "--out", this.tarball(name)], options);
     }
   }
@@ -63,6 +64,7 @@ export function npmInstall(project: string): Promise<string> {
 /** Builds a release with its own scripts and lockfile in `scratch`, unless the cache has it. */
 export async function buildRelease(release: Release, scratch: string): Promise<Build> {
   const names: PackageName[] = supports(release, "share groups") ? ["server", "queue"] : ["server"];
+  if (supports(release, "raft-node")) names.push(...RAFT_PACKAGES);
   // A build also depends on how this file makes it.
   const recipe = createHash("sha256")
     .update(readFileSync(new URL(import.meta.url)))
@@ -90,8 +92,8 @@ export async function buildRelease(release: Release, scratch: string): Promise<B
 /** Packs this checkout's build. `patch` may change the tarballs before they are installed. */
 export async function packCheckout(directory: string, patch?: (build: Build) => Promise<void>): Promise<Build> {
   const build = new Build(directory);
-  await build.pack(ROOT, ["server", "queue", "simulator"]);
+  await build.pack(ROOT, ["server", "queue", "simulator", ...RAFT_PACKAGES]);
   await patch?.(build);
-  await build.install(["server", "queue"]);
+  await build.install(["server", "queue", ...RAFT_PACKAGES]);
   return build;
 }

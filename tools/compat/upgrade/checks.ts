@@ -5,11 +5,12 @@ import { runExample } from "./examples.ts";
 import { listExamples } from "./history.ts";
 import { migrateCluster } from "./migration.ts";
 import { addPeerSecret, OPEN_PEERS_COMMIT } from "./peer-secret.ts";
+import { openRaftDirectories, upgradeRaftGroup } from "./raft-node/scenarios.ts";
 import type { Trial } from "./release-cluster.ts";
 import { PREVIOUS_RELEASE, RELEASES, type Release, supports } from "./releases.ts";
 import { upgradeAndRollBack } from "./rolling.ts";
 
-export const PARTS = ["data", "backup", "migration", "rolling", "secret", "examples"] as const;
+export const PARTS = ["data", "backup", "migration", "rolling", "secret", "raft-node", "examples"] as const;
 
 export interface Check {
   readonly part: (typeof PARTS)[number];
@@ -40,6 +41,16 @@ export function checksOf(release: Release): Check[] {
   }
   if (release.commit === OPEN_PEERS_COMMIT) {
     checks.push({ part: "secret", name: "secured cluster that gains a cluster secret", run: addPeerSecret });
+  }
+  if (supports(release, "raft-node")) {
+    for (const ending of ["closed", "killed"] as const) {
+      const name = `raft-node directories of ${ending} nodes`;
+      checks.push({ part: "raft-node", name, run: (trial) => openRaftDirectories(trial, ending) });
+    }
+    for (const leading of ["old", "current"] as const) {
+      const name = `raft-node rolling upgrade while the ${leading} code leads`;
+      checks.push({ part: "raft-node", name, run: (trial) => upgradeRaftGroup(trial, leading) });
+    }
   }
   for (const { name, tree } of release === PREVIOUS_RELEASE ? listExamples(release.commit) : []) {
     const run = ({ current, directory }: Trial) => runExample(name, tree, current, directory);

@@ -9,7 +9,8 @@ export type Feature =
   | "schedules"
   | "backup"
   | "tiering"
-  | "paused queues";
+  | "paused queues"
+  | "raft-node";
 
 export interface Release {
   readonly commit: string;
@@ -20,7 +21,7 @@ export interface Release {
   readonly lacks: readonly Feature[];
 }
 
-const SCHEDULES_AND_LATER = ["schedules", "backup", "tiering", "paused queues"] as const;
+const SCHEDULES_AND_LATER = ["schedules", "backup", "tiering", "paused queues", "raft-node"] as const;
 const SCHEMAS_AND_LATER = ["schemas", "share groups", ...SCHEDULES_AND_LATER] as const;
 
 /** Oldest first. */
@@ -37,9 +38,14 @@ export const RELEASES: readonly Release[] = [
     commit: "82818b6b",
     description: "schedules and the first bucket format",
     featureLevel: 22,
-    lacks: ["paused queues"],
+    lacks: ["paused queues", "raft-node"],
   },
-  { commit: "54bcd136", description: "0.4.0, with queues and the sealed bucket format", featureLevel: 25, lacks: [] },
+  {
+    commit: "54bcd136",
+    description: "0.4.0, with queues and the sealed bucket format",
+    featureLevel: 25,
+    lacks: ["raft-node"],
+  },
   { commit: "43594ae3b", description: "0.5.0, with deleted topics and job outcomes", featureLevel: 26, lacks: [] },
 ];
 
