@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SeededRandom } from "@chronik/testkit";
 import { CallError } from "../../raft-node/node-process.ts";
 import type { Cluster, Member } from "./cluster.ts";
-import { type Input, type Operation, VALUE_STEP } from "./history.ts";
+import { type Input, type Operation, type Output, VALUE_STEP } from "./history.ts";
 
 const CLIENTS = 16;
 const KEYS = ["a", "b", "c", "d", "e", "f", "g", "h"];
@@ -20,12 +20,19 @@ const WITHOUT_ID_RATE = 0.5;
 const WITHOUT_ID_TIMEOUT_MS = 3000;
 
 interface Response {
-  readonly result: Operation["result"];
+  readonly output: Output;
   readonly member: Member;
+}
+
+/** A write with a request id, and the response to it. */
+export interface AcknowledgedWrite {
+  readonly request: { readonly command: Input; readonly requestId?: string };
+  readonly output: Output;
 }
 
 export class Clients {
   readonly history: Operation[] = [];
+  readonly acknowledged: AcknowledgedWrite[] = [];
   /** The retries of writes, by cause. */
   readonly retries = { afterFault: 0, afterDiscardedResponse: 0, notApplied: 0 };
   readonly #cluster: Cluster;
@@ -33,6 +40,8 @@ export class Clients {
   /** The latest result for each key, which lets some compare-and-set operations succeed. */
   readonly #seen = new Map<string, number>();
   readonly #startNs = process.hrtime.bigint();
+  readonly #attempts = new Set<Promise<Output>>();
+  #suspension: Promise<void> | undefined;
   #nextId = 1;
   #isStopped = false;
 
@@ -51,6 +60,23 @@ export class Clients {
     this.#isStopped = true;
   }
 
+  /**
+   * Runs `work` while no client waits for a response. Operations stay open, so their retries reach the members that the
+   * cluster has afterward.
+   */
+  async suspendDuring<Result>(work: () => Promise<Result>): Promise<Result> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#suspension = promise;
+    try {
+      // Each client handles the error of its own attempt.
+      await Promise.allSettled(this.#attempts);
+      return await work();
+    } finally {
+      this.#suspension = undefined;
+      resolve();
+    }
+  }
+
   async #runClient(client: number, random: SeededRandom): Promise<void> {
     // A client mostly stays with its node, so that a paused node does not stall all clients.
     let member = random.pick(this.#cluster.members);
@@ -59,8 +85,9 @@ export class Clients {
       const input = this.#createInput(random);
       const callNs = this.#nowNs();
       const response = await this.#execute(input, member, random);
-      this.history.push({ ...input, client, result: response.result, callNs, returnNs: this.#nowNs() });
-      if (response.result !== null) this.#seen.set(input.key, response.result);
+      const { output } = response;
+      this.history.push({ ...input, ...output, client, callNs, returnNs: this.#nowNs() });
+      if (output.result !== null) this.#seen.set(input.key, output.result);
       member = response.member;
       // Half of the operations follow immediately, which exposes a read that misses the preceding write.
       if (random.chance(0.5)) await sleep(random.below(2 * THINK_MS_MAX));
@@ -82,23 +109,34 @@ export class Clients {
     const request = { command: input, ...(isRepeatable && this.#deduplicates && { requestId: `r${this.#nextId++}` }) };
     const timeoutMs = isRepeatable ? ATTEMPT_TIMEOUT_MS : WITHOUT_ID_TIMEOUT_MS;
     for (;;) {
+      while (this.#suspension !== undefined) await this.#suspension;
       this.#cluster.signal.throwIfAborted();
+      const { members } = this.#cluster;
+      if (!members.includes(member)) member = random.pick(members);
+      const attempt: Promise<Output> =
+        input.kind === "get"
+          ? member.process.call("get", input.key, timeoutMs).then((result) => ({ result }))
+          : member.process.call("submit", request, timeoutMs);
+      this.#attempts.add(attempt);
       try {
-        if (input.kind === "get") return { result: await member.process.call("get", input.key, timeoutMs), member };
-        const result = await member.process.call("submit", request, timeoutMs);
-        if (!isRepeatable || !random.chance(LOST_RESPONSE_RATE)) return { result, member };
+        const output = await attempt.finally(() => this.#attempts.delete(attempt));
+        if (input.kind === "get" || !isRepeatable) return { output, member };
+        if (!random.chance(LOST_RESPONSE_RATE)) {
+          this.acknowledged.push({ request, output });
+          return { output, member };
+        }
         this.retries.afterDiscardedResponse++;
       } catch (error) {
         if (!(error instanceof CallError) || error.outcome === undefined) throw error;
         if (performance.now() > deadlineMs) {
           throw new Error(`an operation had no result after ${OPERATION_MS_MAX / 1000} s: ${error.message}`);
         }
-        if (!isRepeatable && error.outcome !== "notApplied") return { result: null, member };
+        if (!isRepeatable && error.outcome !== "notApplied") return { output: { result: null }, member };
         // If the report is false, the retry of a put without an id applies it twice, and the history shows that.
         if (input.kind !== "get") this.retries[error.outcome === "notApplied" ? "notApplied" : "afterFault"]++;
         await sleep(10);
       }
-      member = random.pick(this.#cluster.members.filter((other) => other !== member));
+      if (members.length > 1) member = random.pick(members.filter((other) => other !== member));
     }
   }
 

@@ -3,7 +3,7 @@ import type { SeededRandom } from "@chronik/testkit";
 import { RaftCluster, type Member as RaftMember } from "../../raft-node/cluster.ts";
 import { CallError, type NodeProcess, typeScriptCommand } from "../../raft-node/node-process.ts";
 import { until } from "../../raft-node/until.ts";
-import type { TestNode } from "./node.ts";
+import type { Start, TestNode } from "./node.ts";
 
 export const ELECTION_TIMEOUT_MS = 400;
 
@@ -11,27 +11,52 @@ export type Member = RaftMember<TestNode>;
 
 /** The nodes of one run. */
 export class Cluster extends RaftCluster<TestNode> {
+  readonly directory: string;
+  /** The version of the state machine that is in effect, and with which nodes start. */
+  version = 1;
+  #start: Partial<Start> = {};
+
   constructor(directory: string, signal: AbortSignal) {
     super({
       command: typeScriptCommand(join(import.meta.dirname, "node.ts")),
-      open: (node, options) => node.call("open", { ...options, electionTimeoutMs: ELECTION_TIMEOUT_MS }),
+      open: (node, options) =>
+        node.call("open", {
+          ...options,
+          version: this.version,
+          ...this.#start,
+          electionTimeoutMs: ELECTION_TIMEOUT_MS,
+        }),
       directory,
       signal,
     });
+    this.directory = directory;
+  }
+
+  /** Applies these options to the nodes that `work` starts. */
+  async startingWith<Result>(start: Partial<Start>, work: () => Promise<Result>): Promise<Result> {
+    this.#start = start;
+    try {
+      return await work();
+    } finally {
+      this.#start = {};
+    }
+  }
+
+  get addresses(): string[] {
+    return this.members.map(({ options }) => options.address);
   }
 
   /** Repeats an idempotent request on random nodes among `members` until it succeeds. */
-  async request(
+  async request<Result>(
     what: string,
     random: SeededRandom,
     members: readonly Member[],
-    send: (node: NodeProcess<TestNode>) => Promise<unknown>,
-  ): Promise<void> {
+    send: (node: NodeProcess<TestNode>) => Promise<Result>,
+  ): Promise<Result> {
     let lastError: CallError | undefined;
-    await until(what, this.signal, async () => {
+    const { result } = await until(what, this.signal, async () => {
       try {
-        await send(random.pick(members).process);
-        return true;
+        return { result: await send(random.pick(members).process) };
       } catch (error) {
         if (!(error instanceof CallError) || error.outcome === undefined) throw error;
         lastError = error;
@@ -40,6 +65,7 @@ export class Cluster extends RaftCluster<TestNode> {
     }).catch((error: Error) => {
       throw lastError === undefined ? error : new Error(`${error.message}; last error: ${lastError.message}`);
     });
+    return result;
   }
 
   /**

@@ -1,20 +1,19 @@
 /** The faults. Each starts on a healthy cluster, and ends when all members are running again. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SeededRandom } from "@chronik/testkit";
+import type { Clients } from "./clients.ts";
 import { type Cluster, ELECTION_TIMEOUT_MS, type Member } from "./cluster.ts";
+import type { Context } from "./context.ts";
 import { pause } from "./pause.ts";
+import { restoreFromBackup } from "./restore.ts";
 import type { FaultKind } from "./schedule.ts";
+import { rollBackInTime, rollBackTooLate, upgrade } from "./upgrades.ts";
 
 /** The size of the state that makes a snapshot transfer last. */
 export const PADDING_BYTES = 16_000_000;
 const TRANSFER_ATTEMPTS_MAX = 5;
-
-interface Context {
-  readonly cluster: Cluster;
-  readonly random: SeededRandom;
-  readonly leader: Member;
-  readonly follower: Member;
-}
 
 const FAULTS: Readonly<Record<FaultKind, (context: Context) => Promise<void>>> = {
   "kill leader": (context) => kill(context, [context.leader]),
@@ -24,16 +23,28 @@ const FAULTS: Readonly<Record<FaultKind, (context: Context) => Promise<void>>> =
   "pause follower": ({ follower, random }) => pause(follower.process.pid, pauseMs(random)),
   "lose leader's disk": (context) => loseDisk(context, context.leader),
   "lose follower's disk": (context) => loseDisk(context, context.follower),
+  "lose a disk, rejoin through seeds": rejoin,
+  "lose an SQLite file": loseDatabase,
   "add node": add,
   "remove leader": (context) => remove(context, context.leader),
   "remove follower": (context) => remove(context, context.follower),
   "kill snapshot sender": (context) => killDuringTransfer(context, "sender"),
   "kill snapshot receiver": (context) => killDuringTransfer(context, "receiver"),
+  "transfer leadership": transferLeadership,
+  upgrade,
+  "roll back in time": rollBackInTime,
+  "upgrade, roll back too late": rollBackTooLate,
+  "restore from a backup": restoreFromBackup,
 };
 
-export async function injectFault(kind: FaultKind, cluster: Cluster, random: SeededRandom): Promise<void> {
+export async function injectFault(
+  kind: FaultKind,
+  cluster: Cluster,
+  clients: Clients,
+  random: SeededRandom,
+): Promise<void> {
   const leader = await cluster.untilHealthy();
-  await FAULTS[kind]({ cluster, random, leader, follower: random.pick(othersOf(cluster, leader)) });
+  await FAULTS[kind]({ cluster, clients, random, leader, follower: random.pick(othersOf(cluster, leader)) });
 }
 
 function othersOf(cluster: Cluster, member: Member): Member[] {
@@ -57,9 +68,30 @@ async function loseDisk(context: Context, victim: Member): Promise<void> {
   await replace(context, victim);
 }
 
-function replace({ cluster, random }: Context, member: Member): Promise<void> {
+async function rejoin({ cluster, random, leader, follower }: Context): Promise<void> {
+  const victim = random.pick([leader, follower]);
+  await cluster.destroyDisk(victim);
+  await cluster.startingWith({ seeds: cluster.addresses }, () => cluster.restart(victim));
+}
+
+/** The node keeps its log, and must rebuild the database from that and its snapshot. */
+async function loseDatabase({ cluster, random }: Context): Promise<void> {
+  const victim = random.pick(cluster.members);
+  await victim.process.kill();
+  rmSync(join(victim.options.directory, "sqlite"), { recursive: true });
+  await cluster.restart(victim);
+}
+
+async function transferLeadership({ cluster, random, follower }: Context): Promise<void> {
+  const { id } = follower.options;
+  await cluster.request(`transferLeadership(${id})`, random, cluster.members, (node) =>
+    node.call("transferLeadership", id),
+  );
+}
+
+async function replace({ cluster, random }: Context, member: Member): Promise<void> {
   const { id } = member.options;
-  return cluster.request(`replace(${id})`, random, othersOf(cluster, member), (node) => node.call("replace", id));
+  await cluster.request(`replace(${id})`, random, othersOf(cluster, member), (node) => node.call("replace", id));
 }
 
 async function add({ cluster, random }: Context): Promise<void> {

@@ -14,14 +14,22 @@ export type Input =
   | { readonly kind: "put"; readonly key: string; readonly value: number }
   | { readonly kind: "compareAndSet"; readonly key: string; readonly value: number; readonly expected: number };
 
-/** An operation lasts from its first attempt to the response to its last. */
-export type Operation = Input & {
-  readonly client: number;
+export interface Output {
   /** Null for a put whose outcome is unknown. It may take effect after `returnNs`, or never. */
   readonly result: number | null;
-  readonly callNs: number;
-  readonly returnNs: number;
-};
+  /** The `index` with which a write was applied. */
+  readonly index?: number;
+  /** The `version` under which a write was applied, which is also the step of an increment. */
+  readonly version?: number;
+}
+
+/** An operation lasts from its first attempt to the response to its last. */
+export type Operation = Input &
+  Output & {
+    readonly client: number;
+    readonly callNs: number;
+    readonly returnNs: number;
+  };
 
 /** Writes `history.json` to the directory, and `history.html` if the history is not linearizable. */
 export async function isLinearizable(

@@ -8,12 +8,13 @@ import { createSchedule } from "./schedule.ts";
 
 const HELP = `npm run verify raft:linearizable -- [options]
 
-Record the operations of 16 clients on @chronik/raft-node processes while nodes are killed and paused, lose their disks,
-join and leave. Porcupine must accept that history, and reject that of a short control run without request ids. Needs
-Go and a POSIX system.
+Record the operations of 16 clients on @chronik/raft-node processes with SqliteMachine while nodes are killed and
+paused, lose their disks, join and leave, are upgraded and rolled back, and the group is restored from backups.
+Porcupine must accept that history, and reject that of a short control run without request ids. Needs Go and a POSIX
+system.
 
   --operations <n>  Minimum number of operations; clients continue until the last fault is over (default 50000)
-  --faults <n>      Number of faults; every 15 include all kinds (default 100)
+  --faults <n>      Number of faults; every 22 include all kinds (default 100)
   --seed <n>        Seed of the fault schedule and the clients; the timing of processes still varies (default 1)
   --keep            Keep data, logs and histories (always kept after a failure)`;
 
@@ -40,7 +41,7 @@ function formatCounts(what: string, items: readonly { readonly kind: string }[])
 /** Records a history, prints its summary, and returns whether it is linearizable. */
 async function check(title: string, porcupine: string, options: RunOptions): Promise<boolean> {
   console.log(`${title}, seed ${options.seed}`);
-  const { history, retries, digest } = await run(options);
+  const { history, retries, digest, version } = await run(options);
   console.log(formatCounts("operations", history));
   console.log(formatCounts("faults", options.faults));
   console.log(`  retries of writes with an unknown outcome: ${retries.afterFault}`);
@@ -49,7 +50,7 @@ async function check(title: string, porcupine: string, options: RunOptions): Pro
   console.log(
     `  puts without a request id whose outcome is unknown: ${history.filter((o) => o.result === null).length}`,
   );
-  console.log(`  final state of every node: ${digest}`);
+  console.log(`  final state of every node: version ${version}, ${digest}`);
   const isAccepted = await isLinearizable(history, { porcupine, ...options });
   console.log(`  Porcupine: ${isAccepted ? "linearizable" : "not linearizable"}`);
   return isAccepted;

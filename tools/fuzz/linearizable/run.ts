@@ -22,19 +22,22 @@ export interface RunOptions {
 export interface RunResult extends Pick<Clients, "history" | "retries"> {
   /** The final state, which all nodes have. */
   readonly digest: string;
+  /** The final version of the state machine. */
+  readonly version: number;
 }
 
-/** Records a history. Throws if a node crashes, the cluster does not recover, or the final states differ. */
+/** Records a history. Throws if a node fails or diverges, the cluster does not recover, or the final states differ. */
 export async function run(options: RunOptions): Promise<RunResult> {
   mkdirSync(options.directory);
   await using cluster = new Cluster(options.directory, options.signal);
   try {
     await cluster.bootstrap();
-    const pad = { command: { kind: "pad", bytes: PADDING_BYTES } } as const;
-    await cluster.request("the padding", new SeededRandom(0), cluster.members, (node) => node.call("submit", pad));
+    const create = { command: { kind: "create", paddingBytes: PADDING_BYTES }, requestId: "create" } as const;
+    await cluster.request("the schema", new SeededRandom(0), cluster.members, (node) => node.call("submit", create));
     const clients = new Clients(cluster, options.deduplicates);
     await Promise.all([clients.run(options.seed), injectFaults(cluster, clients, options).then(() => clients.stop())]);
-    return { history: clients.history, retries: clients.retries, digest: await commonDigest(cluster) };
+    const { history, retries } = clients;
+    return { history, retries, digest: await commonDigest(cluster), version: cluster.version };
   } catch (error) {
     // A crash of a node explains the errors that follow it.
     throw cluster.signal.aborted ? cluster.signal.reason : error;
@@ -52,7 +55,7 @@ async function injectFaults(cluster: Cluster, clients: Clients, { faults, operat
     console.error(
       `${time} fault ${index + 1} of ${faults.length}, after ${clients.history.length} operations: ${kind}`,
     );
-    await injectFault(kind, cluster, new SeededRandom(seed));
+    await injectFault(kind, cluster, clients, new SeededRandom(seed));
   }
   await cluster.untilHealthy();
   await untilOperations(Math.max(operations, clients.history.length + 100));

@@ -11,12 +11,19 @@ const KINDS = [
   "pause follower",
   "lose leader's disk",
   "lose follower's disk",
+  "lose a disk, rejoin through seeds",
+  "lose an SQLite file",
   "add node",
   "add node",
   "remove leader",
   "remove follower",
   "kill snapshot sender",
   "kill snapshot receiver",
+  "transfer leadership",
+  "upgrade",
+  "roll back in time",
+  "upgrade, roll back too late",
+  "restore from a backup",
 ] as const;
 
 const MEMBERS_MIN = 3;

@@ -20,34 +20,46 @@ type operation struct {
 	Kind, Key        string
 	Value, Expected  int64
 	Result           *int64
+	Index, Version   int64
 	CallNs, ReturnNs int64
 }
 
-// register models one key. Every operation returns the value before it.
+// state is the value of a key, with the index and the version of the last write that reported them.
+type state struct{ value, index, version int64 }
+
+// register models one key. Every operation returns the value before it. From one write to the next, the index
+// rises and the version does not fall, even across a restore.
 var register = porcupine.Model{
-	Init: func() any { return int64(0) },
-	Step: func(state, input, output any) (bool, any) {
-		before, op := state.(int64), input.(operation)
+	Init: func() any { return state{} },
+	Step: func(current, input, output any) (bool, any) {
+		before, op := current.(state), input.(operation)
 		after := before
 		switch op.Kind {
 		case "get":
 		case "put":
-			after = op.Value
+			after.value = op.Value
 		case "increment":
-			after++
+			after.value += op.Version
 		case "compareAndSet":
-			if before == op.Expected {
-				after = op.Value
+			if before.value == op.Expected {
+				after.value = op.Value
 			}
 		default:
 			log.Fatalf("unknown operation %q", op.Kind)
 		}
-		return op.Result == nil || *op.Result == before, after
+		if op.Kind != "get" && op.Result != nil {
+			if op.Index <= before.index || op.Version < before.version {
+				return false, before
+			}
+			after.index, after.version = op.Index, op.Version
+		}
+		return op.Result == nil || *op.Result == before.value, after
 	},
 	DescribeOperation: func(input, output any) string {
 		op := input.(operation)
 		result, _ := json.Marshal(op.Result)
-		return fmt.Sprintf("%s(%s, value %d, expected %d) -> %s", op.Kind, op.Key, op.Value, op.Expected, result)
+		return fmt.Sprintf("%s(%s, value %d, expected %d) -> %s, index %d, version %d",
+			op.Kind, op.Key, op.Value, op.Expected, result, op.Index, op.Version)
 	},
 }
 
