@@ -23,7 +23,7 @@ const MODULE_PRAGMA = /^(data_version|page_size)$/i;
 /** Virtual tables that describe the file or the connection. */
 const LOCAL_TABLE = /^(dbstat|sqlite_(dbpage|stmt|memstat))$/i;
 
-/** Rejects the statements of a command that could make the nodes diverge, or that reach beyond the application's data. */
+/** Rejects statements that could make the nodes diverge, or that reach beyond the application's data. */
 export class CommandGuard {
   /** The application's statement that is running. The machine's own statements are not restricted. */
   #statement: ParsedStatement | null = null;

@@ -17,7 +17,7 @@ const TRIGGER = /^(EXPLAIN (QUERY PLAN )?)?CREATE (TEMP |TEMPORARY )?TRIGGER /i;
 const DATA_VERBS = new Set(["SELECT", "VALUES", "INSERT", "REPLACE", "UPDATE", "DELETE"]);
 
 /**
- * Splits SQL into its statements. `prepare` would ignore all but the first, and passing it the remainder again and again
+ * Splits SQL into its statements. `prepare` would ignore all but the first, and passing it the remainder repeatedly
  * would take quadratic time for a long script.
  */
 export function parseSql(sql: string): ParsedStatement[] {

@@ -81,7 +81,7 @@ export class SqliteMachine<Command = SqlCommand, Result = SqlResult | SqlResult[
   }
 
   /**
-   * Runs one statement that only reads, and returns its rows. Call it inside `node.read`, or the rows may be out of date.
+   * Runs one statement that only reads, and returns its rows. Call it inside `node.read`, or the rows may be stale.
    *
    * @throws TypeError if the statement could write, or if the parameters do not fit it.
    */
@@ -171,7 +171,7 @@ export class SqliteMachine<Command = SqlCommand, Result = SqlResult | SqlResult[
     if (!file.hasUnmanagedData) return;
     if ((await hashOf(file.capturePages())) === (await hashOf(createReadStream(replacement)))) return;
     throw new Error(
-      `${this.#path} has data that is not from this group, and was left as it is. To join the group, move that file ` +
+      `${this.#path} has data that is not from this group, and was not replaced. To join the group, move that file ` +
         "away. To create a group from it, start this node with an empty directory and only itself in bootstrap",
     );
   }

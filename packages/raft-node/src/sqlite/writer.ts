@@ -54,7 +54,7 @@ export class Writer {
     }
   }
 
-  /** Throws if another connection has written. It then clears the position, so that the next start restores the state. */
+  /** Throws if another connection has written. It then clears the position, so that the next start restores. */
   requireNoOutsideWrite(): void {
     if (this.#dataVersion.get()!.data_version === this.#firstDataVersion) return;
     const { db } = this.#connection;

@@ -272,7 +272,7 @@ describe("stored outcomes", () => {
     expect([rig.machine.storedResult(first + 2), rig.machine.storedResult(first + 3)]).toEqual([undefined, undefined]);
   });
 
-  test("are dropped from the oldest on", () => {
+  test("are dropped oldest first", () => {
     const rig = new Rig<number, Buffer>({ apply: (_, size) => Buffer.alloc(size) });
     for (let count = 0; count < 600; count++) rig.apply(64 * 1024 - 4, `request ${count}`);
     expect(rig.machine.storedResult(88)).toBeUndefined();
