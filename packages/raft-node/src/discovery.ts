@@ -315,7 +315,7 @@ export class Discovery {
   }
 }
 
-/** Whether the members with this node's id have its address too, which shows that none of them can still be running. */
+/** Whether the members with this node's id have its address too. The leader checks that it reaches this node there. */
 export function mayTakeOver({ id, address }: NodeSettings, members: readonly Member[]): boolean {
   return members.every((member) => member.id !== id || member.address === address);
 }

@@ -110,7 +110,7 @@ export class Joiner {
     // The leader rejects `add` for an id that another directory has.
     const goal: Goal = { action: mayTakeOver(settings, members) ? "replace" : "add", peer, isCaughtUp };
     if (isReached(members, goal)) return;
-    const request: StepRequest = { kind: "membership", group, goal };
+    const request: StepRequest = { kind: "membership", group, goal, isOwn: true };
     const response = (await ports.network.ask(entrance!.leaderAddress, request)) as StepResponse;
     this.#leaderCommit = response.commit || this.#leaderCommit;
     this.waitingFor = response.reason;

@@ -26,6 +26,8 @@ export interface StepRequest {
   readonly kind: "membership";
   readonly group: number;
   readonly goal: Goal;
+  /** Set if the node asks for itself, so that no member has checked its address. */
+  readonly isOwn?: true;
 }
 
 export interface StepResponse {

@@ -1,4 +1,5 @@
 import type { MessageLoop } from "@chronik/raft-core";
+import { AddressChecks } from "./address-checks.ts";
 import type { Call, CallOptions, Calls } from "./calls.ts";
 import { CatchUp } from "./catch-up.ts";
 import { flag } from "./checks.ts";
@@ -40,11 +41,13 @@ export interface MembershipOptions {
 /** The caller's side of a membership change, on any node. See `membership-steps.ts`. */
 export class Membership {
   readonly #options: MembershipOptions;
+  readonly #addresses: AddressChecks;
   /** The latest goal of each pending call. One that removes this node is checked when the node learns of that. */
   readonly #goals = new Map<Call<boolean>, Goal>();
 
   constructor(options: MembershipOptions) {
     this.#options = options;
+    this.#addresses = new AddressChecks(options.discovery);
   }
 
   async add(action: "add" | "replace", givenId: NodeId, address?: string, options?: CallOptions): Promise<boolean> {
@@ -91,9 +94,13 @@ export class Membership {
   }
 
   /** Handles another node's request as the leader. */
-  respond({ group, goal }: StepRequest): StepResponse {
-    if (group === this.#options.ports.storage.group.id) return takeStep(this.#options.loop(), goal);
-    return { result: "waiting", reason: "the leader's address belongs to another group", commit: 0 };
+  respond({ group, goal, isOwn }: StepRequest): StepResponse {
+    const { ports, loop, discovery } = this.#options;
+    const wait = (reason: string): StepResponse => ({ result: "waiting", reason, commit: 0 });
+    if (group !== ports.storage.group.id) return wait("the leader's address belongs to another group");
+    const isNew = goal.action !== "remove" && discovery.members.every(({ storage }) => storage !== goal.peer.storage);
+    const problem = isOwn && isNew ? this.#addresses.problemOf(goal.peer) : null;
+    return problem === null ? takeStep(loop(), goal) : wait(problem);
   }
 
   /** Returns the introduction of the node to add, or null if the call has failed or has to wait. */

@@ -78,6 +78,8 @@ export class NodeRuntime {
   /** As of the last `leader` event. */
   #announced = this.#leadership;
   #ticks = 0;
+  /** The log entry that is being applied. */
+  #entryIndex = 0;
   #initialBytes: number | null = null;
   #creating: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
@@ -102,9 +104,13 @@ export class NodeRuntime {
     this.calls = new Calls(settings.timeoutMs);
     this.divergence = new Divergence(settings.id, storage, () => this.#onDivergence());
     const { divergence } = this;
+    // The other nodes no longer have the digests of the entries that this one repeats.
+    const openedAtIndex = storage.log.lastIndex();
     this.replica = new Replica({
       ...{ ...settings, storage, divergence },
-      onDigestEntry: () => void this.#comparison.onDigestEntry(),
+      onDigestEntry: (isUrgent) => {
+        if (this.#entryIndex > openedAtIndex) void this.#comparison.onDigestEntry(isUrgent);
+      },
       beforeRestore: () => this.digests.cancel(),
       onBatch: (header, isAdmitted) => (isAdmitted ? this.submitter.listenerOf(header) : this.#checkSession(header)),
       onRestored: () => {
@@ -151,7 +157,14 @@ export class NodeRuntime {
     this.membership = new Membership({ settings, ports, loop, calls, reader, discovery, replica });
     this.transfers = new Transfers({ settings, ports, loop, calls, reader, discovery });
     const state = (): GroupState => replica.state;
-    this.#versions = new VersionRaiser({ ownVersion: settings.version, storage: storageId, state, loop, discovery });
+    this.#versions = new VersionRaiser({
+      ownVersion: settings.version,
+      storage: storageId,
+      state,
+      loop,
+      discovery,
+      onWarning,
+    });
     this.#upkeep = new Upkeep({ settings, loop, replica, discovery });
     const submit = async (command: unknown, options: SubmitOptions | undefined, term: number): Promise<unknown> =>
       this.submitter.submit(command, options, term);
@@ -215,7 +228,12 @@ export class NodeRuntime {
       },
       log: this.log,
       network,
-      stateMachine: { apply: ({ data }) => this.replica.apply(data) },
+      stateMachine: {
+        apply: ({ index, data }) => {
+          this.#entryIndex = index;
+          return this.replica.apply(data);
+        },
+      },
       snapshotStore: this.store,
       snapshotIntervalEntries: Number.POSITIVE_INFINITY,
       snapshotKeepEntries: this.settings.keepEntries,

@@ -48,7 +48,7 @@ export interface ReplicaOptions {
   /** Returns the listener if this process submitted the batch, and it is applied now. */
   readonly onBatch: (header: BatchHeader, isAdmitted: boolean) => BatchListener | undefined;
   /** Called at a `digest` entry, while the state machine is idle. */
-  readonly onDigestEntry: () => void;
+  readonly onDigestEntry: (isUrgent: boolean) => void;
   /** Resolves once nothing reads a captured state. */
   readonly beforeRestore: () => Promise<void>;
   /** Called after a snapshot has replaced the sessions. */
@@ -202,8 +202,8 @@ export class Replica {
       this.#requireSupport(control.version, "the group has moved to");
       state.version = Math.max(state.version, control.version);
       state.level = 2;
-    } else if (control.kind === "digest") this.#options.onDigestEntry();
-    else if (control.kind === "horizon") state.oldRequests.horizonMs = control.timeMs;
+    } else if (control.kind === "digest") this.#options.onDigestEntry(control.isUrgent);
+    else if (control.kind === "time") state.oldRequests.limitTo(control.timeMs);
     else if (control.kind === "metadata") {
       const others = [...state.metadata].filter(([storage]) => control.members.includes(storage));
       state.metadata = new Map([...others, [control.storage, control.metadata]]);
@@ -216,7 +216,7 @@ export class Replica {
     const header = checkHeader((await records.next()).value);
     const state = await GroupState.read(header, records);
     if (this.#isStopped) return;
-    if (header.divergence) divergence.inherit(header.divergence);
+    divergence.onRestore(header.divergence ?? null);
     const isStored = await this.stored.covers(state.commands);
     const version = isStored ? state.version : (header.machine?.ofRecords ?? 1);
     this.#requireSupport(version, "a snapshot was written by");

@@ -12,7 +12,7 @@ export interface UpkeepOptions {
   readonly discovery: Discovery;
 }
 
-/** Proposes this node's metadata, and on the leader the horizon of request ids, until the group has recorded them. */
+/** Proposes this node's metadata, and on the leader a limit to the times in request ids, until they are recorded. */
 export class Upkeep {
   readonly #options: UpkeepOptions;
   #ticksToWait = 0;
@@ -24,7 +24,7 @@ export class Upkeep {
   tick(): void {
     const { loop, replica } = this.#options;
     if (--this.#ticksToWait > 0 || !replica.isRestored || replica.state.level === 1) return;
-    const control = this.#metadata() ?? this.#horizon();
+    const control = this.#metadata() ?? this.#time();
     if (control !== null && loop().propose([encodeControl(control)]).ok) this.#ticksToWait = ELECTION_TIMEOUT_TICKS;
   }
 
@@ -41,9 +41,9 @@ export class Upkeep {
     return { kind: "metadata", storage, metadata, members: discovery.members.map((member) => member.storage) };
   }
 
-  #horizon(): Control | null {
+  #time(): Control | null {
     const { loop, replica } = this.#options;
-    const timeMs = loop().basicStatus().ready ? replica.state.oldRequests.dueHorizon(Date.now()) : null;
-    return timeMs === null ? null : { kind: "horizon", timeMs };
+    const timeMs = Date.now();
+    return loop().basicStatus().ready && replica.state.oldRequests.isAheadOf(timeMs) ? { kind: "time", timeMs } : null;
   }
 }

@@ -10,28 +10,62 @@ import { crc32 } from "node:zlib";
 const SHORT_LENGTH = 24;
 const double = new DataView(new ArrayBuffer(8));
 
+/** A larger record is digested in parts, between which the event loop can have a turn. */
+const PART_ELEMENTS_MAX = 5000;
+
+/** The elements that the current walk may still visit. */
+let budget = 0;
+
 /** Returns a 32-bit integer other than 0, which stands for an unknown digest. */
 export function digestOf(value: unknown): number {
+  budget = Number.POSITIVE_INFINITY;
   return visit(value) || 1;
 }
 
+/** Like {@link digestOf}, but returns null for a large value. */
+export function digestOfSmall(value: unknown): number | null {
+  budget = PART_ELEMENTS_MAX;
+  const digest = visit(value);
+  return budget < 0 ? null : digest;
+}
+
+/** Yields the digests of the members of a large value, each with its path. Their order does not count. */
+export function* digestsOfParts(value: object, path = 0): Generator<number> {
+  const add = (key: number, member: unknown): Iterable<number> => {
+    const digest = digestOfSmall(member);
+    return digest === null ? digestsOfParts(member as object, mix(path, key)) : [mix(mix(path, key), digest)];
+  };
+  if (Array.isArray(value)) for (const [at, element] of value.entries()) yield* add(at, element);
+  else if (types.isMap(value) || types.isSet(value)) for (const element of value) yield* add(7, element);
+  else for (const key in value) if (value[key as never] !== undefined) yield* add(ofText(key), value[key as never]);
+}
+
 function visit(value: unknown): number {
+  budget--;
   if (typeof value === "string") return mix(1, ofText(value));
   if (typeof value === "number") return ofNumber(value);
   if (typeof value !== "object" || value === null) return mix(3, ofText(String(value ?? null)));
-  if (Array.isArray(value)) return value.reduce((digest: number, element) => mix(digest, visit(element)), 4);
   if (types.isUint8Array(value)) return mix(5, crc32(value));
   if (types.isDate(value)) return mix(6, ofNumber(value.getTime()));
-  let sum = 0;
+  let digest = 0;
+  if (Array.isArray(value)) {
+    // A hole is restored as undefined, so it has to count as that.
+    for (let at = 0; at < value.length && budget >= 0; at++) digest = mix(digest, visit(value[at]));
+    return mix(4, digest);
+  }
   if (types.isMap(value) || types.isSet(value)) {
-    for (const element of value) sum = (sum + visit(element)) | 0;
-    return mix(7, sum);
+    for (const element of value) {
+      if (budget < 0) break;
+      digest = (digest + visit(element)) | 0;
+    }
+    return mix(7, digest);
   }
   for (const key in value) {
+    if (budget < 0) break;
     const member = value[key as never];
-    if (member !== undefined) sum = (sum + mix(ofText(key), visit(member))) | 0;
+    if (member !== undefined) digest = (digest + mix(ofText(key), visit(member))) | 0;
   }
-  return mix(8, sum);
+  return mix(8, digest);
 }
 
 function ofText(text: string): number {

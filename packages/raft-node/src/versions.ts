@@ -6,8 +6,12 @@
 import type { MessageLoop } from "@chronik/raft-core";
 import { encodeControl } from "./control.ts";
 import type { Discovery } from "./discovery.ts";
+import { RaftNodeError } from "./errors.ts";
 import type { GroupState } from "./group-state.ts";
 import type { Member } from "./members.ts";
+
+/** Number of checks after which a member that is down is reported. A restart takes fewer. */
+const ABSENT_CHECKS_MAX = 60;
 
 export interface VersionRaiserOptions {
   /** The version of this node's state machine. */
@@ -16,12 +20,14 @@ export interface VersionRaiserOptions {
   readonly state: () => GroupState;
   readonly loop: () => MessageLoop;
   readonly discovery: Discovery;
+  readonly onWarning: (warning: RaftNodeError) => void;
 }
 
 /** On the leader, raises the version in effect once every member supports a higher one. */
 export class VersionRaiser {
   readonly #options: VersionRaiserOptions;
   #isAsking = false;
+  #absentChecks = 0;
 
   constructor(options: VersionRaiserOptions) {
     this.#options = options;
@@ -34,18 +40,25 @@ export class VersionRaiser {
     if (this.#isAsking || ownVersion <= inEffect() || !loop().basicStatus().ready) return;
     this.#isAsking = true;
     const { members } = discovery;
-    const common = Math.min(ownVersion, ...(await Promise.all(members.map((member) => this.#versionOf(member)))));
+    const versions = await Promise.all(members.map((member) => this.#versionOf(member)));
     this.#isAsking = false;
+    const absent = members.find((_, at) => versions[at] === null);
+    this.#absentChecks = absent === undefined ? 0 : this.#absentChecks + 1;
+    if (this.#absentChecks >= ABSENT_CHECKS_MAX) {
+      const problem = `the group cannot finish its upgrade while node ${absent!.id} at ${absent!.address} is missing`;
+      this.#options.onWarning(new RaftNodeError("peerProblem", `${problem}; start, replace or remove it`));
+    }
+    const common = Math.min(ownVersion, ...versions.map((version) => version ?? 0));
     // A repeated or late entry has no effect, because the version never falls.
     if (common <= inEffect() || members !== discovery.members) return;
     loop().propose([encodeControl({ kind: "version", version: common })]);
   }
 
-  /** Returns 0 for a member that is down or has lost its directory. The status shows that, and the next check retries. */
-  async #versionOf({ storage }: Member): Promise<number> {
+  /** Returns null for a member that is down or has lost its directory. */
+  async #versionOf({ storage }: Member): Promise<number | null> {
     const { ownVersion, discovery } = this.#options;
     if (storage === this.#options.storage) return ownVersion;
     const other = await discovery.introduce(discovery.peerOf(storage)!.address).catch(() => null);
-    return other?.storage === storage ? (other.version ?? 0) : 0;
+    return other?.storage === storage ? (other.version ?? 0) : null;
   }
 }

@@ -18,7 +18,7 @@ const opened: RaftNode[] = [];
 
 beforeEach(async () => {
   root = mkdtempSync(join(tmpdir(), "chronik-raft-backup-"));
-  addresses = (await freePorts(6)).map((port) => `127.0.0.1:${port}`);
+  addresses = (await freePorts(7)).map((port) => `127.0.0.1:${port}`);
 });
 
 afterEach(async () => {
@@ -74,8 +74,14 @@ test("a follower's backup becomes a separate group beside the original, with its
   expect([restored, second, ...nodes].flatMap(({ warnings }) => warnings)).toEqual([]);
   expect(restored.status().members.map(({ metadata }) => metadata)).toEqual([undefined, undefined]);
 
-  await restoreRaftNode({ id: 1, ...placeOf(5), backup: path });
-  expect(await (await open(1, 5)).submit("c")).toBeGreaterThan(index);
+  const again = await buffer(restored.backup());
+  let latest = index;
+  for (const slot of [5, 6]) {
+    await restoreRaftNode({ id: 1, ...placeOf(slot), backup: again });
+    const next = (await (await open(1, slot)).submit("c")) as number;
+    expect(next).toBeGreaterThan(latest);
+    latest = next;
+  }
 
   const undecided = await open(3, 0, { seeds: [addresses[1]!, addresses[3]!] });
   await vi.waitFor(() => expect(undecided.warnings).toEqual([expect.stringContaining("different groups")]), WAIT);

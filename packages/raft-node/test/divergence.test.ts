@@ -54,6 +54,74 @@ for (const role of ["leader", "follower"] as const) {
 }
 
 test(
+  "a leader that has won a tie is outvoted when the third voter returns",
+  simulated(async () => {
+    let faulty = 0;
+    const machine = (id: number) =>
+      journal({
+        apply(command) {
+          return this.entries.push(command) + Number(id === faulty);
+        },
+      });
+    const { cluster, leader, follower, other } = await start({ machine });
+    faulty = leader;
+    watch(cluster);
+    cluster.kill(other);
+    await cluster.node(leader).submit("a");
+    await sleep(1000);
+    expect(await serving(cluster)).toEqual([leader]);
+    cluster.start(other);
+    await sleep(1000);
+    expect(await serving(cluster)).toEqual([follower, other].sort());
+  }),
+);
+
+for (const isAffected of [false, true]) {
+  test(
+    `a restarted node whose state cannot be compared ${isAffected ? "stays out if its snapshot differed" : "serves again"}`,
+    simulated(async () => {
+      let faulty = 0;
+      const machine = (id: number) => journal({ apply: () => id === faulty, snapshot: () => Buffer.of(id) });
+      const { cluster, leader, follower } = await start({ machine });
+      faulty = follower;
+      watch(cluster);
+      await cluster.node(leader).submit("a");
+      await sleep(500);
+      for (let count = 0; isAffected && count < 200; count++) await cluster.node(leader).submit(count);
+      faulty = 0;
+      cluster.kill(follower);
+      const read = cluster.start(follower).read(() => "served");
+      watch(cluster, [follower]);
+      expect(await read.catch(({ code }) => code)).toBe(isAffected ? "diverged" : "served");
+    }),
+  );
+}
+
+test(
+  "a node that repeats or catches up with the log does not repeat its digests",
+  simulated(async () => {
+    let digests = 0;
+    const machine = (id: number) =>
+      journal({
+        async digest() {
+          digests += Number(id === 1);
+          return sleep(1).then(() => []);
+        },
+      });
+    const { cluster } = await start({ machine });
+    for (let count = 0; count < 20; count++) {
+      if (count === 10) cluster.kill(1);
+      await cluster.node(2).submit(count);
+      await sleep(1000);
+    }
+    expect(digests).toBeGreaterThan(5);
+    digests = 0;
+    await cluster.start(1).read(() => {});
+    expect(digests).toBe(1);
+  }),
+);
+
+test(
   "if all states differ, only the leader serves, and it can replace the others",
   simulated(async () => {
     let isFixed = false;

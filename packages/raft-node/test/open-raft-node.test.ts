@@ -163,6 +163,17 @@ test("a copy of a running node's directory stops, and the original continues", a
   expect(await original.submit("b")).toBe(2);
 });
 
+test("a node with seeds does not join under an address that leads elsewhere", async () => {
+  const [leader] = await Promise.all([1, 2].map((id) => open(id, { bootstrap: voters(1, 2) })));
+  await leader!.submit("a");
+  const common = { bootstrap: undefined, seeds: [addresses[1]!] };
+  const copy = await open(2, { ...common, directory: join(root, "copy"), address: addresses[2], listen: addresses[3] });
+  const mistyped = await open(4, { ...common, address: addresses[5], listen: addresses[4] });
+  await vi.waitFor(() => expect(copy.status().problem).toContain("leads to another process"), WAIT);
+  await vi.waitFor(() => expect(mistyped.status().problem).toContain("the leader cannot reach"), WAIT);
+  expect(leader!.status().members).toHaveLength(2);
+});
+
 test("a node whose directory is deleted stops", async () => {
   const node = await open(1, { bootstrap: voters(1) });
   await node.submit("a");

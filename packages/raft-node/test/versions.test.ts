@@ -1,8 +1,22 @@
 import { expect, test } from "vitest";
 import type { ApplyContext, RaftNodeError, SnapshotContext } from "../src/index.ts";
-import { sleep, useSimulatedTime } from "./journal.ts";
+import { Journal, sleep, useSimulatedTime } from "./journal.ts";
 
 const { simulated, start } = useSimulatedTime();
+
+test(
+  "the leader names a member whose absence holds back the version",
+  simulated(async () => {
+    let version = 1;
+    const { cluster } = await start({ machine: () => Object.assign(new Journal(), { version }) });
+    version = 2;
+    const warnings: string[] = [];
+    for (const id of [1, 2, 3]) cluster.kill(id);
+    for (const id of [1, 2]) cluster.start(id).on("warning", ({ message }) => warnings.push(message));
+    await sleep(8000);
+    expect(warnings).toEqual([expect.stringContaining("while node 3 at node-3:7000 is missing")]);
+  }),
+);
 
 /** Keeps the version under which each command was applied. Its records say in which version they were written. */
 class Versioned {

@@ -62,6 +62,8 @@ export class Comparison {
   readonly #options: ComparisonOptions;
   /** The results up to this index are judged. */
   #resultsIndex = 0;
+  /** The first result on which the nodes disagreed while some voters had no digest of it. */
+  #tiedIndex: number | null = null;
   /** When the comparison of results last advanced, or had nothing to do. */
   #resultsProgressMs = 0;
   /** The index of the last state that was judged, and of the last one that agreed. */
@@ -79,9 +81,12 @@ export class Comparison {
   }
 
   /** Called at a `digest` entry. */
-  async onDigestEntry(): Promise<void> {
+  async onDigestEntry(isUrgent: boolean): Promise<void> {
+    const { states, divergence } = this.#options;
     this.#lastDigestMs = performance.now();
-    if (this.#isStateComparable) this.#candidate = (await this.#options.states.compute()) ?? this.#candidate;
+    if (!this.#isStateComparable) return;
+    const urgency = !isUrgent ? "none" : divergence.isSuspected ? "own" : "other";
+    this.#candidate = (await states.compute(urgency)) ?? this.#candidate;
   }
 
   onRestored(): void {
@@ -102,6 +107,7 @@ export class Comparison {
     this.#isAsking = true;
     try {
       while (loop().running && (await this.#compare()));
+      await this.#settleTie();
       this.#proposeDigestIfDue();
     } finally {
       this.#isAsking = false;
@@ -123,18 +129,19 @@ export class Comparison {
   }
 
   get #stateDueMs(): number {
-    const { settings, states } = this.#options;
+    const { settings, states, divergence } = this.#options;
     const intervalMs = this.#backoff * STATE_INTERVAL * settings.electionTimeoutMs;
-    return Math.max(states.affordableAtMs, this.#lastDigestMs + intervalMs);
+    return Math.max(divergence.isSuspected ? 0 : states.affordableAtMs, this.#lastDigestMs + intervalMs);
   }
 
   #proposeDigestIfDue(): void {
-    const { settings, replica, states, loop } = this.#options;
+    const { settings, replica, states, divergence, loop } = this.#options;
     if (!this.#isStateComparable || this.#judgedIndex === replica.state.commands || states.running !== null) return;
     // The leader's entry usually arrives first, and serves all nodes.
     const delayMs = loop().basicStatus().role === "leader" ? 0 : settings.electionTimeoutMs;
     if (performance.now() < this.#stateDueMs + delayMs) return;
-    if (loop().propose([encodeControl({ kind: "digest" })]).ok) this.#lastDigestMs = performance.now();
+    const entry = encodeControl({ kind: "digest", isUrgent: divergence.isSuspected });
+    if (loop().propose([entry]).ok) this.#lastDigestMs = performance.now();
   }
 
   /** Asks the voters once. Returns whether there are more results to compare at once. */
@@ -177,17 +184,34 @@ export class Comparison {
       let agreeing = 0;
       for (const digests of others) if (digests.readInt32LE(offset) === digest) agreeing++;
       if (digest !== 0 && agreeing * 2 < others.length + (this.#isVoter ? 0 : 1)) {
-        const votes = reports.map((report, at) => {
-          const theirs = others[at]!.readInt32LE(offset);
-          return voteOf(report, theirs !== 0 ? theirs : waits && report.commands < index ? undefined : null);
-        });
+        const votes = reports.map((report, at) => resultVote(report, index, others[at]!.readInt32LE(offset), waits));
         const verdict = judge(voteOf(own, digest, this.#isVoter), votes);
         if (verdict === "pending") break;
+        const lacksVotes = votes.filter((vote) => typeof vote.digest === "number").length < this.#otherVoters;
+        if (verdict !== "unknown" && lacksVotes) this.#tiedIndex ??= index;
         if (verdict === "differs") return divergence.foundInResults(index);
       }
       this.#resultsIndex = index;
     }
     if (this.#resultsIndex > after) this.#resultsProgressMs = performance.now();
+  }
+
+  /** Judges a result again once all voters have it, because the leader may have won only for lack of their votes. */
+  async #settleTie(): Promise<void> {
+    const { ports, divergence, loop } = this.#options;
+    const index = this.#tiedIndex;
+    if (index === null) return;
+    const request: DigestRequest = { kind: "digests", group: ports.storage.group.id, after: index - 1, last: index };
+    const reports = await this.#ask(request);
+    if (reports.length < this.#otherVoters || !loop().running) return;
+    const [own, ...votes] = [this.respond(request), ...reports].map((report) =>
+      resultVote(report, index, Buffer.from(report.results, "base64").readInt32LE(), true),
+    );
+    const verdict = own!.digest ? judge({ ...own!, isVoter: this.#isVoter }, votes) : "unknown";
+    if (verdict === "pending") return;
+    this.#tiedIndex = null;
+    if (verdict === "differs") divergence.foundInResults(index);
+    else if (verdict === "agrees") divergence.acquit(index);
   }
 
   async #judgeState(own: DigestReport, reports: readonly DigestReport[], candidate: StateDigest): Promise<void> {
@@ -204,6 +228,11 @@ export class Comparison {
     };
     const [values, bytes] = [verdictOn("values"), verdictOn("bytes")];
     if (values === "pending" || (values === "agrees" && bytes === "pending")) return;
+    // The results that a restarted node has computed again may still show the difference.
+    if (divergence.isSuspected && this.#resultsIndex < index && this.#options.replica.results.floor < index) return;
+    if (divergence.isSuspected && (values === "unknown" || (values === "agrees" && bytes === "differs"))) {
+      divergence.decideWithoutState();
+    }
     if (values === "differs") {
       const isRepeatable = divergence.problem !== null || (await hold(() => states.isRepeatable()));
       if (isRepeatable === null || candidate !== this.#candidate) return;
@@ -221,13 +250,22 @@ export class Comparison {
       divergence.clear();
     }
     if (values !== "unknown") this.#judgedIndex = index;
-    this.#backoff = values === "unknown" && !divergence.isSuspected ? Math.min(2 * this.#backoff, BACKOFF_MAX) : 1;
+    this.#backoff = values === "unknown" ? Math.min(2 * this.#backoff, BACKOFF_MAX) : 1;
     this.#candidate = null;
+  }
+
+  get #otherVoters(): number {
+    return this.#options.discovery.members.filter(({ isVoter }) => isVoter).length - Number(this.#isVoter);
   }
 
   get #isVoter(): boolean {
     return this.#options.discovery.self?.isVoter === true;
   }
+}
+
+/** @param waits Whether a node that has not reached the command counts as one that may still vote. */
+function resultVote(report: DigestReport, index: number, digest: number, waits: boolean): Vote {
+  return voteOf(report, digest !== 0 ? digest : waits && report.commands < index ? undefined : null);
 }
 
 /** A tie goes to a node that has not differed, and then to the leader, whose state new nodes receive. */

@@ -10,6 +10,7 @@ export class Divergence {
   /** What differed, or null. */
   finding: string | null;
   #source: "inherited" | "results" | "state" = "inherited";
+  #isSnapshotAffected = false;
   readonly #id: NodeId;
   readonly #storage: Storage;
   readonly #onChange: () => void;
@@ -40,7 +41,18 @@ export class Divergence {
   }
 
   foundInResults(index: number): void {
-    this.#set(`its result of command ${index} differs from that of the other nodes`, "results");
+    if (!this.isInResults) this.#set(describeResult(index), "results");
+  }
+
+  /** Called when further votes have shown that a result was right. */
+  acquit(index: number): void {
+    if (this.isInResults && this.finding === describeResult(index)) this.#set(null, "inherited");
+  }
+
+  /** Ends a suspicion that no comparison of states can decide. A state that was rebuilt from the log counts as right. */
+  decideWithoutState(): void {
+    if (this.#isSnapshotAffected) this.#set(this.finding, "state");
+    else this.clear();
   }
 
   /** @param agreedIndex The index of the last state that was equal. */
@@ -50,9 +62,10 @@ export class Divergence {
     this.#set(`its state after command ${index} differs from that of the other nodes${since}`, "state");
   }
 
-  /** Called for a snapshot whose node differed. */
-  inherit(finding: string): void {
-    if (this.finding === null) this.#set(finding, "inherited");
+  /** @param finding That of the node that wrote the snapshot. */
+  onRestore(finding: string | null): void {
+    this.#isSnapshotAffected = finding !== null;
+    if (finding !== null && this.finding === null) this.#set(finding, "inherited");
   }
 
   /** Called when the state is equal. That says nothing about results, which this process would get wrong again. */
@@ -66,4 +79,8 @@ export class Divergence {
     this.#onChange();
     this.#storage.setNotes({ ...this.#storage.notes, divergence: finding ?? undefined });
   }
+}
+
+function describeResult(index: number): string {
+  return `its result of command ${index} differs from that of the other nodes`;
 }

@@ -4,7 +4,7 @@ import { captureState, type StateMachine } from "../machine.ts";
 import type { Replica } from "../replica.ts";
 import { iterableOf } from "../snapshots/file-snapshot-store.ts";
 import { sleep } from "../timing.ts";
-import { digestOf } from "../value-digest.ts";
+import { digestOfSmall, digestsOfParts } from "../value-digest.ts";
 
 /** After this much work, the event loop gets a turn. */
 const TURN_MS = 2;
@@ -48,17 +48,27 @@ export class StateDigests {
   affordableAtMs = 0;
   lastProgressMs = 0;
   readonly #options: StateDigestsOptions;
+  /** From when this node takes part in a digest that another one has proposed. */
+  #bearableAtMs = 0;
   #isCanceled = false;
 
   constructor(options: StateDigestsOptions) {
     this.#options = options;
   }
 
-  /** Digests the current state. Requires an idle state machine. Resolves to null if that is not possible now. */
-  async compute(): Promise<StateDigest | null> {
+  /**
+   * Digests the current state. Requires an idle state machine. Resolves to null if that is not possible now.
+   *
+   * @param urgency Whether another node's calls wait for a comparison, or those of this one.
+   */
+  async compute(urgency: "none" | "other" | "own"): Promise<StateDigest | null> {
     const last = this.kept.at(-1);
     if (last?.index === this.#options.replica.state.commands) return last;
-    const digest = await this.#exclusively(() => this.#pass(WAIT_MS_MAX));
+    // A node that catches up passes the entries of hours in seconds.
+    if (urgency === "none" && performance.now() < this.#bearableAtMs) return null;
+    const digest = await this.#exclusively(() =>
+      this.#pass(urgency === "own" ? Number.POSITIVE_INFINITY : WAIT_MS_MAX),
+    );
     if (digest !== null) this.kept = [...this.kept.slice(1 - KEPT), digest];
     return digest;
   }
@@ -106,6 +116,7 @@ export class StateDigests {
     try {
       const records: unknown = await state;
       const isCaptured = typeof records === "function";
+      waitMs = Math.max(waitMs, performance.now() - startMs);
       if (isCaptured) release.resolve();
       const mustStop = (): boolean => {
         this.lastProgressMs = performance.now();
@@ -117,7 +128,9 @@ export class StateDigests {
     } finally {
       release.resolve();
       const nowMs = performance.now();
-      this.affordableAtMs = nowMs + Math.max(DURATION_FACTOR * (nowMs - startMs), WAIT_FACTOR * waitMs);
+      const restMs = Math.max(DURATION_FACTOR * (nowMs - startMs), WAIT_FACTOR * waitMs);
+      this.affordableAtMs = nowMs + restMs;
+      this.#bearableAtMs = nowMs + restMs / 2;
     }
   }
 }
@@ -128,20 +141,34 @@ type Sums = Pick<StateDigest, "values" | "bytes">;
 async function sumRecords(state: unknown, separatesBytes: boolean, mustStop: () => boolean): Promise<Sums | null> {
   const sums = { values: 0, bytes: 0 };
   let turnEndMs = performance.now() + TURN_MS;
-  /** Returns whether the turn is over. */
-  const add = (record: unknown): boolean => {
-    if (separatesBytes && types.isUint8Array(record)) sums.bytes = (sums.bytes + digestOf(record)) | 0;
-    else sums.values = (sums.values + digestOf(record)) | 0;
-    return performance.now() >= turnEndMs;
-  };
   const stopsAfterTurn = async (): Promise<boolean> => {
     await new Promise((resolve) => setImmediate(resolve));
     turnEndMs = performance.now() + TURN_MS;
     return mustStop();
   };
+  const addParts = async (record: object): Promise<boolean> => {
+    for (const digest of digestsOfParts(record)) {
+      sums.values = (sums.values + digest) | 0;
+      if (performance.now() >= turnEndMs && (await stopsAfterTurn())) return true;
+    }
+    return false;
+  };
+  /** Returns a promise if it has to wait, which resolves to whether to stop. */
+  const add = (record: unknown): Promise<boolean> | undefined => {
+    const digest = digestOfSmall(record);
+    if (digest === null) return addParts(record as object);
+    if (separatesBytes && types.isUint8Array(record)) sums.bytes = (sums.bytes + digest) | 0;
+    else sums.values = (sums.values + digest) | 0;
+    return performance.now() >= turnEndMs ? stopsAfterTurn() : undefined;
+  };
   const records = iterableOf(state);
   if (Symbol.asyncIterator in records) {
-    for await (const record of records) if (add(record) && (await stopsAfterTurn())) return null;
-  } else for (const record of records) if (add(record) && (await stopsAfterTurn())) return null;
+    for await (const record of records) if (await add(record)) return null;
+    return sums;
+  }
+  for (const record of records) {
+    const waiting = add(record);
+    if (waiting !== undefined && (await waiting)) return null;
+  }
   return sums;
 }

@@ -12,8 +12,8 @@ import { SnapshotWriter } from "../snapshots/snapshot-file.ts";
 import { decodeValue, encodeValue, framedEnd, PREFIX_BYTES, readFramed } from "../values.ts";
 import { openDirectory } from "./node-directory.ts";
 
-/** The least distance between the backup's last index and the new group's first one, in case the clock is wrong. */
-const INDEX_GAP_MIN = 1e12;
+/** The distance between the backup's last index and the new group's first one, if the clock is behind the former. */
+const INDEX_GAP = 1e9;
 
 /** The options of {@link restoreRaftNode}. */
 export interface RestoreOptions {
@@ -52,7 +52,8 @@ export async function restoreRaftNode(options: RestoreOptions): Promise<void> {
     if (storage.log.lastIndex() > 0 || storage.group.id !== storage.storageId) {
       throw new RaftNodeError("directoryInvalid", `${storage.location} belongs to a group; restore to an empty one`);
     }
-    const commands = Math.max(header.commands + INDEX_GAP_MIN, Date.now() * 1000);
+    const nowUs = Date.now() * 1000;
+    const commands = nowUs > header.commands ? nowUs : header.commands + INDEX_GAP;
     const first = { ...header, commands, sessions: [], metadata: [] };
     await createGroup(storage, { id, storage: storage.storageId, address }, first, reader);
   } finally {

@@ -13,13 +13,11 @@ const SLOT_BYTES = 12;
 /** The share of a table's slots that a generation fills. */
 const LOAD = 0.75;
 const GENERATIONS_MAX = 4;
-/** The horizon stays this far behind the leader's clock, so that an id from the future cannot expire all new ones. */
-const HORIZON_AGE_MS = 60_000;
 const UUID_V7 = /^"([\da-f]{8})-([\da-f]{4})-7[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}"$/i;
 
 interface Generation {
   count: number;
-  /** The latest time in an id of this or an earlier generation. */
+  /** The latest time in its ids. */
   latestMs: number;
   readonly table: Buffer;
 }
@@ -30,6 +28,7 @@ export interface OldRequestsHeader {
 }
 
 export class OldRequests {
+  /** The latest time in a dropped id. */
   horizonMs = 0;
   readonly #generations: Generation[] = [];
   readonly #slots: number;
@@ -66,8 +65,9 @@ export class OldRequests {
   add(requestId: string, fingerprint = 0): void {
     let generation = this.#generations.at(-1);
     if (generation === undefined || generation.count === LOAD * this.#slots) {
-      generation = { count: 0, latestMs: generation?.latestMs ?? 0, table: Buffer.alloc(this.#slots * SLOT_BYTES) };
-      if (this.#generations.push(generation) > GENERATIONS_MAX) this.#generations.shift();
+      generation = { count: 0, latestMs: 0, table: Buffer.alloc(this.#slots * SLOT_BYTES) };
+      const isFull = this.#generations.push(generation) > GENERATIONS_MAX;
+      if (isFull) this.horizonMs = Math.max(this.horizonMs, this.#generations.shift()!.latestMs);
     }
     const key = keyOf(requestId);
     const slot = findSlot(generation.table, key);
@@ -78,16 +78,15 @@ export class OldRequests {
     generation.latestMs = Math.max(generation.latestMs, timeOf(requestId) ?? 0);
   }
 
-  /**
-   * Returns the horizon that the leader has to propose, or null. It covers the first generation long before that is
-   * dropped. It also falls again, after a leader whose clock was ahead.
-   */
-  dueHorizon(nowMs: number): number | null {
-    if (this.#generations.length < GENERATIONS_MAX) return null;
-    const { latestMs } = this.#generations[0]!;
-    const timeMs = Math.min(latestMs, nowMs - HORIZON_AGE_MS);
-    const toleranceMs = timeMs === latestMs ? 0 : HORIZON_AGE_MS / 6;
-    return Math.abs(timeMs - this.horizonMs) > toleranceMs ? timeMs : null;
+  /** Whether an id from a clock that was ahead has moved the horizon beyond a time, or is going to. */
+  isAheadOf(timeMs: number): boolean {
+    return this.horizonMs > timeMs || this.#generations.slice(0, -1).some(({ latestMs }) => latestMs > timeMs);
+  }
+
+  /** Keeps such an id from expiring all new ones. */
+  limitTo(timeMs: number): void {
+    this.horizonMs = Math.min(this.horizonMs, timeMs);
+    for (const full of this.#generations.slice(0, -1)) full.latestMs = Math.min(full.latestMs, timeMs);
   }
 
   capture(): { readonly header: OldRequestsHeader; readonly tables: readonly Buffer[] } {

@@ -50,7 +50,7 @@ test("a group of level 1 forgets ids as release 0.1 does, and writes its format"
   expect(decodeValue(state.capture(1, null).header)).toEqual(header);
 });
 
-test("the horizon covers a generation before it is dropped, and an id from the future does not expire new ones", () => {
+test("the horizon covers a dropped generation, and an id from the future does not expire new ones", () => {
   const [generation, nowMs] = [768, 1e12];
   const requests = new OldRequests(1024);
   let count = 0;
@@ -64,16 +64,13 @@ test("the horizon covers a generation before it is dropped, and an id from the f
   addTimed(5000);
   addUpTo(generation);
   addTimed(2 * nowMs);
-  addUpTo(3 * generation);
-  expect(requests.dueHorizon(nowMs)).toBeNull();
+  expect(requests.isAheadOf(nowMs)).toBe(false);
   addUpTo(4 * generation);
-  expect([requests.get(uuidAt(5000)), requests.dueHorizon(nowMs)]).toEqual([7, 5000]);
-  requests.horizonMs = 5000;
-  expect(requests.dueHorizon(nowMs)).toBeNull();
+  expect([requests.get(uuidAt(5000)), requests.isAheadOf(nowMs)]).toEqual([7, true]);
+  requests.limitTo(nowMs);
   addUpTo(4 * generation + 1);
-  expect([requests.get(uuidAt(5000)), requests.isExpired(uuidAt(5000))]).toEqual([undefined, true]);
-  expect(requests.get(`"${generation + 1}"`)).toBe(7);
-  expect(requests.dueHorizon(nowMs)).toBe(nowMs - 60_000);
-  requests.horizonMs = 2 * nowMs;
-  expect(requests.dueHorizon(nowMs)).toBe(nowMs - 60_000);
+  expect([requests.get(uuidAt(5000)), requests.get(`"${generation + 1}"`)]).toEqual([undefined, 7]);
+  expect([requests.isExpired(uuidAt(5000)), requests.isExpired(uuidAt(5001))]).toEqual([true, false]);
+  addUpTo(7 * generation);
+  expect([requests.horizonMs, requests.isAheadOf(nowMs)]).toEqual([nowMs, false]);
 });
