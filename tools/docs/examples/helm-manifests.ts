@@ -97,7 +97,12 @@ interface Bodies {
   RoleBinding: { subjects: [{ name: string }] };
   Secret: { data: Strings };
   Service: {
-    spec: { selector: Strings; ports: [{ nodePort: number; targetPort: string }]; loadBalancerSourceRanges?: string[] };
+    spec: {
+      selector: Strings;
+      ports: [{ nodePort: number; targetPort: string }];
+      loadBalancerSourceRanges?: string[];
+      publishNotReadyAddresses?: boolean;
+    };
   };
   ServiceAccount: object;
   ServiceMonitor: { spec: { endpoints: [ScrapeEndpoint] } };

@@ -18,6 +18,7 @@ import { followOperations } from "./operations.ts";
 import { pack } from "./pack.ts";
 import { exampleSteps } from "./projects.ts";
 import { runQueueExample } from "./queue.ts";
+import { followRaftNodeOnKubernetes } from "./raft-node-kubernetes.ts";
 import { followReadme } from "./readme.ts";
 import { followSecurity } from "./security.ts";
 import { runSimulationExample } from "./simulation.ts";
@@ -27,7 +28,7 @@ import { followTutorial } from "./tutorial.ts";
 const HELP = `npm run verify examples -- [--only <name>] [--confluent] [--keep]
 
   --only <name>  Run one of vitest, jest, node-test, queue, simulation, git, install, readme, tutorial,
-                 first-cluster, operations, backup, security, grow-and-shrink, image, deploy, helm
+                 first-cluster, operations, backup, security, grow-and-shrink, image, deploy, helm, raft-kubernetes
   --confluent    Also test @confluentinc/kafka-javascript. npm downloads its native addon from GitHub, or compiles
                  it in a few minutes with npm_config_build_from_source=true and CKJS_LINKING=dynamic
   --keep         Keep the working directories`;
@@ -59,6 +60,7 @@ try {
     image: tryImage,
     deploy: checkDeployFiles,
     helm: tryHelmChart,
+    "raft-kubernetes": followRaftNodeOnKubernetes,
   };
   if (flags.only !== undefined && !Object.hasOwn(chosen, flags.only)) {
     console.error(`unknown example ${flags.only}; choose one of: ${Object.keys(chosen).join(", ")}`);
