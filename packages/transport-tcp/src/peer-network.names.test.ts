@@ -58,6 +58,29 @@ test("a lookup that does not return, as when all threads wait for a disk, falls 
   expect(found).toEqual([before, before, after]);
 });
 
+test("a name is resolved again after a failure, and while frequent requests keep a connection busy", async () => {
+  const timers = new FakeTimers();
+  const sender = await nodeOf({ nodeId: 1, timers, limits: { pingIntervalMs: 10, pingTimeoutMs: 100_000 } });
+  const other = await nodeOf({ nodeId: 2 });
+  other.onPeerRequest = (request, respond) => respond(request);
+  let found: string | null = null;
+  const lookup = vi.spyOn(dns, "lookup").mockImplementation(((_host: string, _: object, respond: LookupCallback) => {
+    const error = found === null ? Object.assign(new Error("not found"), { code: "ENOTFOUND" }) : null;
+    process.nextTick(respond, error, found === null ? [] : [{ address: found, family: 4 }]);
+  }) as unknown as typeof dns.lookup);
+  const address = { host: "moved.test", port: other.port };
+  const ask = () => new Promise((done) => sender.network.ask(address, Uint8Array.of(7), done, { moreFollow: true }));
+  expect(String(await ask())).toContain("ENOTFOUND");
+
+  found = "127.0.0.1";
+  for (let tick = 0; tick < 100; tick++) {
+    expect(await ask()).toEqual(Uint8Array.of(7));
+    timers.advance(10);
+  }
+  // The failure, the first connection, and the one that has replaced it although it was never idle.
+  expect(lookup).toHaveBeenCalledTimes(3);
+});
+
 test("a brief outage of a peer is not logged as a fault, but a lasting one is", async () => {
   const timers = new FakeTimers();
   const [a, b] = [await nodeOf({ nodeId: 1, timers }), await nodeOf({ nodeId: 2 })];

@@ -15,8 +15,8 @@ import { REQUEST_BYTES_MAX } from "./request-connections.ts";
 /** The options of `TcpPeerNetwork.ask`. By default, each request uses its own connection. */
 export interface PeerRequestOptions {
   /**
-   * Keeps the connection open for 30 seconds after each response, for further requests. The request may then be as
-   * large as a response. Default false.
+   * Reuses the connection for further requests for 30 seconds, after which the host name is resolved again. The request
+   * may then be as large as a response. Default false.
    */
   readonly moreFollow?: boolean;
   /**

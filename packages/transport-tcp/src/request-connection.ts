@@ -19,6 +19,12 @@ import { REFUSAL_TEXTS } from "./refusal.ts";
 
 /** Idle timeout of a kept-alive connection, in ping intervals: 30 seconds by default. */
 const IDLE_TICKS_MAX = 60;
+/**
+ * Age after which a connection closes with its next response, in ping intervals: 30 seconds by default. After a
+ * restart, a node's name can briefly resolve to an address that another node has taken over. A request does not name
+ * its receiver, so that node responds. Without this limit, frequent requests would keep the connection to it forever.
+ */
+const AGE_TICKS_MAX = 60;
 
 export interface PeerRequest {
   readonly bytes: Uint8Array;
@@ -43,6 +49,7 @@ export class RequestConnection {
   #request: PeerRequest | null = null;
   #isFirst = true;
   #idleTicks = 0;
+  #ageTicks = 0;
   #cancelTimer: () => void = () => {};
 
   /** Opens the connection. */
@@ -72,6 +79,7 @@ export class RequestConnection {
   /** Must be called once per ping interval on a kept-alive connection. */
   tick(): void {
     if (this.#frames.isLookingUp) return;
+    this.#ageTicks++;
     if (this.#request === null && ++this.#idleTicks > IDLE_TICKS_MAX)
       this.destroy(new TransportError("closed", "idle"));
     else this.#frames.tick();
@@ -108,7 +116,8 @@ export class RequestConnection {
     const response = new Uint8Array(payload);
     this.#request = null;
     this.#cancelTimer();
-    if (this.#options.keepAlive && acceptsMoreRequests(header)) this.#options.onFree();
+    const isReusable = this.#options.keepAlive && this.#ageTicks <= AGE_TICKS_MAX;
+    if (isReusable && acceptsMoreRequests(header)) this.#options.onFree();
     else this.destroy(new TransportError("closed", "request completed"));
     request.done(response);
   }
