@@ -59,7 +59,7 @@ export interface OpenWalOptions extends DirectoryOption {
   readonly beforeInPlace?: (done: Done) => void;
   /**
    * Whether to record the journal's durable end in a file beside it. If a crashed journal then lacks its last file or
-   * has a corrupt last write, `open` throws `journalDamaged` instead of taking that for a torn write. Default false.
+   * has a corrupt last write, `open` throws `journalDamaged` instead of taking that for a torn write. Default true.
    */
   readonly recordsJournalEnd?: boolean;
   /** Receives log messages for the operator. By default they are discarded. */

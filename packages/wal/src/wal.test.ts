@@ -150,7 +150,13 @@ describe("partitions", () => {
     const renamed = fixture.disk.list(WAL_DIRECTORY).filter((name) => name.startsWith("topic"));
     expect(renamed.map((name) => fixture.disk.list(`${WAL_DIRECTORY}/${name}`))).toEqual([[]]);
     fixture.scheduler.advance(5_000);
-    expect(fixture.disk.list(WAL_DIRECTORY)).toEqual(["checkpoint", "checkpoint.copy", "checkpoint.next", "journal"]);
+    expect(fixture.disk.list(WAL_DIRECTORY)).toEqual([
+      "checkpoint",
+      "checkpoint.copy",
+      "checkpoint.next",
+      "journal",
+      "journal.durable",
+    ]);
     fixture.kill();
     expect([...fixture.wal.partitions()]).toEqual([]);
     fixture.wal.deletePartition(log, fixture.outcomes.done("again"));

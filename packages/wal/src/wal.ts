@@ -168,7 +168,7 @@ export class Wal {
     this.#awaitingFiles = new LogsAwaitingFiles({ timers, log: this.#log, bytesMax: this.#options.awaitingFilesBytes });
     this.#inPlace = new InPlace(framing, this.#options.inPlaceBytesMin, this.#hooks.beforeInPlace);
     const syncs = disk.exists(`${directory}/${JOURNAL_END_FILE}`);
-    if (syncs || init.recordsJournalEnd) {
+    if (syncs || init.recordsJournalEnd !== false) {
       this.#journalEnd = new JournalEnd({ disk, directory, timers, log: this.#log, syncs });
     }
     const recovered = recover({

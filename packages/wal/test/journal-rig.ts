@@ -41,6 +41,8 @@ export class JournalRig {
         defer: this.scheduler.defer,
         timers: this.scheduler.timers,
         options: JOURNAL_OPTIONS,
+        // As the journal of a WAL. See `end-file.test.ts` for the default.
+        endFile: null,
         onFailure: (error) => this.failures.push(error),
         onDiskFull: () => this.diskFullCalls++,
         ...init,

@@ -271,7 +271,6 @@ function recoverWal(
         segmentAgeMsMax: options.topicDefaults.segmentMs,
       },
     },
-    recordsJournalEnd: true,
     onFailure: (error) => onFailure("storageFailed", error),
     ...listeners,
     beforeInPlace: (done) => format.raise(done),

@@ -88,6 +88,8 @@ describe("checkpoints", () => {
     fixture.append(fixture.create(), {});
     fixture.scheduler.advance(SMALL.checkpointIntervalMs + 1);
     expect(fixture.disk.exists(`${WAL_DIRECTORY}/checkpoint`)).toBe(true);
+    // The journal's end is recorded a moment later.
+    fixture.scheduler.advance(100);
     const operations = fixture.disk.operations;
     fixture.scheduler.advance(SMALL.checkpointIntervalMs * 10);
     expect(fixture.disk.operations).toBe(operations);
@@ -201,6 +203,8 @@ describe("checkpoints", () => {
     const fixture = new WalFixture();
     fixture.append(fixture.create(), {}, {});
     fixture.checkpoint();
+    // Otherwise the power failure would lose the new copy too.
+    fixture.disk.syncFolderNow(WAL_DIRECTORY);
     fixture.log().deleteBefore(1, () => {});
     fixture.append(fixture.log(), {});
     fixture.settle();
@@ -208,6 +212,7 @@ describe("checkpoints", () => {
     fixture.disk.restart(1, "nothing");
     fixture.disk.remove(`${WAL_DIRECTORY}/checkpoint`);
     fixture.open();
+    expect(fixture.events.join()).toContain("its copy is used");
     expect(fixture.offsets(fixture.log())).toEqual([1, 2]);
   });
 

@@ -9,7 +9,7 @@ const JOURNAL = `${WAL_DIRECTORY}/journal`;
 /** Fills more than one journal file, and kills the process a moment after the last write. */
 function killed() {
   const options = { ...SMALL, checkpointBytes: 1e9, checkpointIntervalMs: 1e9 };
-  const fixture = new WalFixture({ options, recordsJournalEnd: true });
+  const fixture = new WalFixture({ options });
   const log = fixture.create();
   const scan = () => scanJournal({ disk: fixture.disk, directory: JOURNAL }, () => {});
   while (scan().files.length < 2) {

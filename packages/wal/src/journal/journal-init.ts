@@ -9,6 +9,7 @@ import {
   requireInteger,
   requireIntegerIn,
   requireObject,
+  requirePath,
   UINT16_MAX,
   UINT32_MAX,
 } from "../input/values.ts";
@@ -44,6 +45,11 @@ export interface OpenJournalOptions extends DirectoryOption {
    * the last release point.
    */
   readonly from?: number | undefined;
+  /**
+   * Absolute path of a small file that records the durable end. `open` then rejects a journal that has lost its last
+   * file or write. With null, such a journal opens with what remains. Default: `journal.durable` in the directory.
+   */
+  readonly endFile?: string | null | undefined;
   /** Called before anything is written. If it throws, the journal is not opened. Not a stable API. */
   readonly onScanned?: (scan: JournalScan) => void;
   /**
@@ -84,7 +90,7 @@ export interface JournalAppend {
 }
 
 const CALLBACKS = ["onGroup", "onDiskFull", "onRefused"] as const;
-const NAMES = ["disk", "directory", "defer", "timers", "options", "from", "onFailure", ...CALLBACKS];
+const NAMES = ["disk", "directory", "defer", "timers", "options", "from", "endFile", "onFailure", ...CALLBACKS];
 
 /** Checks the options of `Journal.open`, except the tuning options. */
 export function checkJournalInit(init: OpenJournalOptions): void {
@@ -95,6 +101,7 @@ export function checkJournalInit(init: OpenJournalOptions): void {
   requireFunction("defer", init.defer);
   requireOptionalFunctions(init, ["onFailure", ...CALLBACKS]);
   if (init.from !== undefined) requireIntegerIn("from", init.from, 0);
+  if (init.endFile != null) requirePath("endFile", init.endFile);
 }
 
 /** Checks a frame, and returns the size of its payload. */

@@ -10,8 +10,10 @@ import type { Corruption } from "../scrub/scan.ts";
 import { makeDurableDirectory } from "../sync-directory.ts";
 import type { Task } from "../tasks/index.ts";
 import { CommitDelay } from "./commit-delay.ts";
+import { EndFile } from "./end-file.ts";
 import { JournalFiles } from "./files.ts";
 import { type EncodedGroup, GroupEncoder, type PendingFrame, payloadChecksum, sizeOf } from "./group-encoder.ts";
+import { DURABLE_END_FILE } from "./journal-end.ts";
 import { checkedPayloadBytes, checkJournalInit, type JournalAppend, type OpenJournalOptions } from "./journal-init.ts";
 import {
   CONTROL_CLOSE,
@@ -55,6 +57,7 @@ export class Journal {
   readonly #encoder: GroupEncoder;
   readonly #delay: CommitDelay;
   readonly #incarnation: number;
+  readonly #endFile: EndFile | null;
   readonly #lock: DiskLock | null | undefined;
   #state: "open" | "closing" | "closed" | "failed" = "open";
   #failure: WalError | null = null;
@@ -117,7 +120,10 @@ export class Journal {
     this.#encoder = new GroupEncoder(Math.min(STAGING_BYTES_MAX, groupBytesMax, fileBytes));
     const { disk, from } = init;
     const directory = directoryOf(init);
+    const { endFile = `${directory}/${DURABLE_END_FILE}` } = init;
+    this.#endFile = endFile === null ? null : new EndFile(disk, endFile);
     const scan = scanJournal({ disk, directory, from }, onFrame);
+    this.#endFile?.check(directory, scan.lastSequence);
     init.onScanned?.(scan);
     this.#files = new JournalFiles(
       {
@@ -381,7 +387,7 @@ export class Journal {
     this.requireFit(shutdownMarker.length);
     if (this.#state === "closing" || this.#state === "closed") throw new WalError("closed", "the journal is closed");
     if (this.#state === "failed") {
-      this.#lock?.release();
+      this.#leaveDirectory();
       this.#init.defer(() => done(this.#failure));
       return;
     }
@@ -390,7 +396,7 @@ export class Journal {
         this.#state = "closed";
         this.#files.close();
       }
-      this.#lock?.release();
+      this.#leaveDirectory();
       done(error);
     });
     this.#state = "closing";
@@ -410,6 +416,11 @@ export class Journal {
   abandon(): void {
     this.#state = "closed";
     this.#files.close();
+    this.#leaveDirectory();
+  }
+
+  #leaveDirectory(): void {
+    this.#endFile?.close();
     this.#lock?.release();
   }
 
@@ -564,6 +575,11 @@ export class Journal {
     if (error) return this.#fail(error);
     const group = this.#group;
     assert(group[0]?.sequence === this.#durableSequence + 1, "frames become durable once, and in order");
+    try {
+      this.#recordEnd(group);
+    } catch (cause) {
+      return this.#fail(cause);
+    }
     this.#group = [];
     this.#pendingBytes -= sizeOf(group);
     this.#isMeasured = false;
@@ -573,6 +589,12 @@ export class Journal {
     // Start the next group first, so that the disk is busy while the callbacks run.
     this.#flush();
     this.#report(group);
+  }
+
+  /** Omits the journal's own frames at the end, whose loss costs no data. */
+  #recordEnd(group: readonly PendingFrame[]): void {
+    if (this.#endFile === null || this.#state === "closed") return;
+    this.#endFile.advance(group.findLast(({ origin }) => origin === ORIGIN_OWNER)?.sequence ?? 0);
   }
 
   /** Runs the callbacks of durable frames. If one throws, its exception propagates and the rest run on a later turn. */

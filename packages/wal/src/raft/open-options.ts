@@ -6,7 +6,6 @@ interface CheckedOptions {
   readonly defer: unknown;
   readonly onFailure: unknown;
   readonly onDurable?: unknown;
-  readonly endFile?: unknown;
   readonly frameBytesMax?: number;
 }
 
@@ -15,7 +14,7 @@ const claimed = new WeakSet<LogMirror>();
 
 /** @throws TypeError if an option is invalid. */
 export function checkOpenOptions(options: CheckedOptions): void {
-  const { mirror, defer, onFailure, onDurable, endFile, frameBytesMax } = options;
+  const { mirror, defer, onFailure, onDurable, frameBytesMax } = options;
   if (typeof mirror?.write !== "function") throw new TypeError('the "mirror" option must be a new LogMirror()');
   // The contents of a used mirror would be mixed with the journal's, or be reported as corruption of the journal.
   if (claimed.has(mirror) || mirror.lastIndex() > 0 || mirror.hardState().term > 0) {
@@ -23,9 +22,6 @@ export function checkOpenOptions(options: CheckedOptions): void {
   }
   for (const [name, value] of Object.entries({ defer, onFailure, ...(onDurable != null && { onDurable }) })) {
     if (typeof value !== "function") throw new TypeError(`the "${name}" option must be a function`);
-  }
-  if (endFile != null && (typeof endFile !== "string" || endFile === "")) {
-    throw new TypeError(`the "endFile" option must be a path, not ${String(endFile)}`);
   }
   if (frameBytesMax != null && !(Number.isSafeInteger(frameBytesMax) && frameBytesMax > 0)) {
     throw new TypeError(`the "frameBytesMax" option must be a positive integer, not ${String(frameBytesMax)}`);

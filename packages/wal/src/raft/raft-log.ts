@@ -5,12 +5,10 @@ import { assert, WalError } from "../errors.ts";
 import { Journal } from "../journal/journal.ts";
 import { FRAME_HEADER_BYTES, GROUP_HEADER_BYTES, SECTOR_BYTES } from "../journal/layout.ts";
 import type { JournalOptions } from "../journal/options.ts";
-import type { JournalScan } from "../journal/scan.ts";
 import type { PendingWrite } from "../pending-write.ts";
 import type { Defer, Disk, Timers } from "../ports.ts";
 import type { Corruption } from "../scrub/scan.ts";
 import type { Task } from "../tasks/index.ts";
-import { EndFile } from "./end-file.ts";
 import { type Checkpoint, encodeCheckpoint, encodeWrite, FRAME } from "./log-codec.ts";
 import { LogRecovery } from "./log-recovery.ts";
 import { checkOpenOptions, claimMirror } from "./open-options.ts";
@@ -48,10 +46,10 @@ export interface OpenRaftLogOptions extends DirectoryOption {
   /** Called with the new durable end after each write. */
   readonly onDurable?: (end: RaftLogEnd) => void;
   /**
-   * Absolute path of a small file in which the log records its durable end. `open` then rejects a journal that has lost
-   * its last file or write. Default: none, and such a log opens with the entries that remain.
+   * Absolute path of a small file that records the durable end. `open` then rejects a journal that has lost its last
+   * file or write. With null, such a journal opens with what remains. Default: `journal.durable` in the directory.
    */
-  readonly endFile?: string | undefined;
+  readonly endFile?: string | null | undefined;
   /** Overrides of the journal's options. Its files have at most 16 MiB by default. */
   readonly journal?: Partial<JournalOptions>;
   /** Maximum payload of one frame. Default 4 MiB, or what fits a journal file. */
@@ -75,7 +73,6 @@ export class DurableRaftLog implements RaftLog {
   readonly #defer: Defer;
   readonly #mirror: LogMirror;
   readonly #onDurable: ((end: RaftLogEnd) => void) | undefined;
-  readonly #endFile: EndFile | undefined;
   #closing = false;
 
   /**
@@ -93,7 +90,7 @@ export class DurableRaftLog implements RaftLog {
   }
 
   private constructor(options: OpenRaftLogOptions) {
-    const { mirror, disk, defer, timers, onFailure, onDurable, journal } = options;
+    const { mirror, disk, defer, timers, onFailure, onDurable, endFile, journal } = options;
     const directory = directoryOf(options);
     this.#onDurable = onDurable;
     const recovery = new LogRecovery(mirror);
@@ -101,10 +98,8 @@ export class DurableRaftLog implements RaftLog {
     const fittingBytes = (journal?.fileBytes ?? FILE_BYTES) - FRAME_HEADER_BYTES - GROUP_HEADER_BYTES - SECTOR_BYTES;
     this.#frameBytesMax = Math.min(options.frameBytesMax ?? FRAME_BYTES_MAX, fittingBytes);
     this.#defer = defer;
-    this.#endFile = options.endFile == null ? undefined : new EndFile(disk, options.endFile);
-    const onScanned = ({ lastSequence }: JournalScan): void => this.#endFile?.check(directory, lastSequence);
     this.#journal = Journal.open(
-      { disk, directory, defer, timers, onFailure, onScanned, options: { ...JOURNAL_OPTIONS, ...journal } },
+      { disk, directory, defer, timers, onFailure, endFile, options: { ...JOURNAL_OPTIONS, ...journal } },
       (frame) => recovery.take(frame),
     );
     try {
@@ -149,8 +144,7 @@ export class DurableRaftLog implements RaftLog {
     assert(term > stored.term || stored.vote === 0 || vote === stored.vote, "a stored vote lasts for its term");
     this.#mirror.write(write);
     const end = this.#end();
-    const written = (writeError: Error | null) => {
-      const error = writeError ?? this.#recordEnd();
+    const written = (error: Error | null) => {
       try {
         if (error === null) this.#onDurable?.(end);
       } finally {
@@ -214,10 +208,7 @@ export class DurableRaftLog implements RaftLog {
   close(done: (error: Error | null) => void): void {
     if (typeof done !== "function") throw new TypeError("close takes a callback, and returns no promise");
     this.#closing = true;
-    this.#journal.close((error) => {
-      this.#endFile?.close();
-      done(error);
-    });
+    this.#journal.close(done);
   }
 
   /**
@@ -233,16 +224,6 @@ export class DurableRaftLog implements RaftLog {
   abandon(): void {
     this.#closing = true;
     this.#journal.abandon();
-    this.#endFile?.close();
-  }
-
-  #recordEnd(): Error | null {
-    try {
-      this.#endFile?.advance(this.#journal.durableSequence);
-      return null;
-    } catch (error) {
-      return error as Error;
-    }
   }
 
   #end(): RaftLogEnd {

@@ -71,7 +71,8 @@ export function recover(init: RecoveryInit): Recovered {
   const unknown = new UnknownBytes({ disk, directory, framing }, checkpoint);
   const journalInit = { ...init.journal, disk, directory: `${directory}/${JOURNAL_DIRECTORY}`, from: plan.from };
   const onScanned = journalAgeCheck(disk, directory, stored);
-  const journal = Journal.open({ ...journalInit, onScanned, isLocked: true }, (frame) => {
+  // The WAL has locked the directory, and records the end of the journal itself.
+  const journal = Journal.open({ ...journalInit, onScanned, isLocked: true, endFile: null }, (frame) => {
     plan.see(frame);
     unknown.see(frame, plan);
   });

@@ -1,13 +1,13 @@
 /**
- * Records how far a Raft log's journal is durable, outside that journal. A journal cannot prove its own end: if its
- * last file is deleted or its last write is corrupt, it looks as if those writes had never happened. A voter would then
- * help to elect a leader that lacks the entries that it had acknowledged.
+ * Records how far a journal is durable, in a separate file. A journal cannot prove its own end: if its last file is
+ * deleted or its last write is corrupt, it looks as if those writes had never happened. A Raft voter would then help to
+ * elect a leader that lacks the entries that it had acknowledged.
  *
  * The file is never synced, so no acknowledgment waits for a second device write. After a power failure it may be
  * behind or corrupt, and then proves less or nothing. It is never ahead, because it is written after the journal's
  * sync.
  */
-import { CorruptionError } from "../errors.ts";
+import { CorruptionError, isShortage } from "../errors.ts";
 import { readFile } from "../file-io.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 import { asciiBytes, asciiText, withChecksum, withoutChecksum } from "../text.ts";
@@ -37,12 +37,17 @@ export class EndFile {
     throw new CorruptionError("journalDamaged", { file: directory, position: 0 }, reason);
   }
 
-  /** Throws the disk's error. */
+  /** Throws the disk's error, unless the disk is full or no descriptor is free. */
   advance(sequence: number): void {
     if (sequence <= this.#sequence) return;
-    this.#file ??= this.#disk.open(this.#path, this.#disk.exists(this.#path) ? "open" : "create");
-    this.#file.write([asciiBytes(withChecksum(`${sequence}`).padEnd(FILE_BYTES))], 0);
-    this.#sequence = sequence;
+    try {
+      this.#file ??= this.#disk.open(this.#path, this.#disk.exists(this.#path) ? "open" : "create");
+      this.#file.write([asciiBytes(withChecksum(`${sequence}`).padEnd(FILE_BYTES))], 0);
+      this.#sequence = sequence;
+    } catch (error) {
+      // The journal must work on a full disk. The file stays behind until a later call succeeds.
+      if (!isShortage(error)) throw error;
+    }
   }
 
   close(): void {
