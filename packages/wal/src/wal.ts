@@ -234,7 +234,8 @@ export class Wal {
     if (bytesMax > 0) pool.writeBehind = new WriteBehind({ disk, directory, timers, defer, ...limits });
     // Logs with batches that recovery had no space for report the full disk, and are retried from now on.
     for (const { log } of recovered.records) if (log.hasBacklog) log.retry();
-    this.#journalEnd?.advance(this.#journal.durableSequence);
+    // The last frame only marks this startup. Its loss matters only if it shows that a separate journal is stale.
+    this.#journalEnd?.advance(this.#journal.durableSequence - (syncs ? 0 : 1));
     if (recovered.needsCheckpoint) this.#startCheckpoint();
     this.#scheduleCheckpoint();
   }

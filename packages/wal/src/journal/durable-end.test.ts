@@ -41,6 +41,17 @@ test.each([10, GROUP_HEADER_BYTES + 30])(
   },
 );
 
+test("a corrupt record of a startup is not reported, because no data is lost", () => {
+  const { fixture, endOffset } = killed();
+  fixture.open();
+  fixture.scheduler.clear();
+  fixture.disk.restartProcess();
+  const { files, lastGroupPosition } = scanJournal({ disk: fixture.disk, directory: JOURNAL }, () => {});
+  fixture.disk.rot(`${JOURNAL}/${journalFileName(files.at(-1)!.number)}`, lastGroupPosition + 10);
+  fixture.open();
+  expect(fixture.log().logEndOffset).toBe(endOffset);
+});
+
 test("a corrupt record of the end is ignored", () => {
   const { fixture, endOffset } = killed();
   fixture.disk.rot(`${WAL_DIRECTORY}/journal.durable`, 2);
