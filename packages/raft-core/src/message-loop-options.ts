@@ -23,6 +23,12 @@ export interface MessageLoopOptions {
   /** Maximum memory of those entries. Default: no limit. */
   readonly snapshotKeepBytes?: number;
   /**
+   * Shares bytes with the application instead of copying them. Neither the application nor its ports may then modify a
+   * command, a received message or a chunk that the loop still uses. The log retains the whole buffer of which a
+   * command is a view. Default false.
+   */
+  readonly zeroCopy?: boolean;
+  /**
    * Called when a snapshot could not be taken, sent, received or removed. The loop continues, and tries again later.
    * The last such error is also in `MessageLoop.snapshotError`.
    */
@@ -69,6 +75,8 @@ export function checkPorts(options: MessageLoopOptions): StateMachine {
     requirePort("snapshotStore", snapshotStore, ["take", "restore", "read", "receive", "remove"]);
   }
   requireOptionalFunctions(options, ["onSnapshotError", "onLeadership", "onConfiguration", "onFailure"]);
+  const { zeroCopy = false } = options;
+  if (typeof zeroCopy !== "boolean") throw invalid(`zeroCopy is ${describe(zeroCopy)}: not a boolean`);
   const stateMachine = stateMachineOf(options);
   requirePort("stateMachine", stateMachine, ["apply"]);
   requireOptionalFunctions(stateMachine, ["prepareSnapshot", "snapshot", "restore"]);

@@ -43,7 +43,7 @@ export class MessageLoop {
   readonly #options: MessageLoopOptions;
   readonly #node: RawNode;
   readonly #reads = new WaitingReads();
-  readonly #bytes = new OwnedBytes();
+  readonly #bytes: OwnedBytes;
   readonly #applier: Applier;
   readonly #snapshots: Snapshots;
   /** The writes that the node does not know to be durable, oldest first. */
@@ -58,6 +58,7 @@ export class MessageLoop {
     const stateMachine = checkPorts(options);
     const { log, snapshotStore } = options;
     this.#options = options;
+    this.#bytes = new OwnedBytes(options.zeroCopy);
     this.#node = new RawNode({ ...options.node, log, storedSnapshots: snapshotStore !== undefined });
     const host = { isRunning: () => this.running, resume: (action: () => void) => this.#resume(action) };
     const onApplied = (index: number) => this.#onApplied(index);
@@ -96,9 +97,10 @@ export class MessageLoop {
     return this.#node.quietTicks();
   }
 
-  /** Processes a message from a peer. The message may be malformed. Its bytes are copied. */
+  /** Processes a message from a peer. The message may be malformed. Its bytes are copied, unless `zeroCopy` is set. */
   step(message: Message): void {
-    if (this.#state === "running") this.#guard(() => this.#node.step(ownMessage(message)));
+    if (this.#state !== "running") return;
+    this.#guard(() => this.#node.step(this.#options.zeroCopy ? message : ownMessage(message)));
   }
 
   /**

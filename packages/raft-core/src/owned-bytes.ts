@@ -5,7 +5,7 @@ import type { Message } from "./message.ts";
 /*
  * The log's bytes are sent to followers and applied again after a restart. If the application shared them, a caller
  * that reuses its buffer, or a state machine that modifies its command, would make the replicas diverge. The message
- * loop therefore copies bytes on their way in and out.
+ * loop therefore copies bytes on their way in and out, unless the application has chosen `zeroCopy`.
  */
 
 /** Copies bytes into an array of the same class. A Buffer's own `slice` would return a view. */
@@ -33,9 +33,15 @@ export function ownMessage(message: Message): Message {
 export class OwnedBytes {
   /** The caller's array for each copy in the log. Applications recognize their own commands by its identity. */
   readonly #proposed = new WeakMap<Uint8Array, Uint8Array>();
+  readonly #zeroCopy: boolean;
+
+  constructor(zeroCopy = false) {
+    this.#zeroCopy = zeroCopy;
+  }
 
   /** Returns the log's copy of a proposed command. */
   take(command: Uint8Array): Uint8Array {
+    if (this.#zeroCopy) return command;
     const copy = copyOf(command);
     this.#proposed.set(copy, command);
     return copy;
@@ -43,6 +49,7 @@ export class OwnedBytes {
 
   /** Returns an entry for the state machine, with the proposer's array if that is unchanged, and otherwise a copy. */
   lend(entry: Entry): Entry {
+    if (this.#zeroCopy) return entry;
     const { data } = entry;
     const proposed = this.#proposed.get(data);
     if (proposed === undefined) return withData(entry, copyOf(data));

@@ -211,7 +211,7 @@ export class Snapshots {
     const isCurrent = () => node.storedSnapshots()[0]?.name === snapshot.name;
     this.#attempt(() => this.#store!.read(snapshot, message.offset, sizeBytes), {
       check: (data) => {
-        if (isBytes(data) && data.length === sizeBytes) return copyOf(data);
+        if (isBytes(data) && data.length === sizeBytes) return options.zeroCopy ? data : copyOf(data);
         throw new TypeError(`read must return ${sizeBytes} bytes, not ${isBytes(data) ? data.length : describe(data)}`);
       },
       onResult: (data) => {

@@ -163,6 +163,18 @@ describe("the log's bytes", () => {
     expect([log.snapshot()!.data, entry!.data].map(textOf)).toEqual(["state", "a"]);
   });
 
+  test("are the proposer's own with zeroCopy, which must be a boolean", async () => {
+    const applied: Uint8Array[] = [];
+    const stateMachine = { apply: ({ data }: Entry) => void applied.push(data) };
+    const { loop, group, log } = await soleVoter(() => ({ stateMachine, zeroCopy: true }));
+    const command = bytesOf("a");
+    loop.propose([command]);
+    await group.settle();
+    expect(log.entries({ from: 2, to: 3, bytesMax: 1 })[0]!.data).toBe(command);
+    expect(applied[0]).toBe(command);
+    await expect(soleVoter(() => ({ stateMachine, zeroCopy: "false" as never }))).rejects.toThrow("not a boolean");
+  });
+
   test("do not change if the transport reuses its buffer", () => {
     const { loop, log } = new LoopGroup([1, 2]).start(2);
     const data = bytesOf("a");

@@ -39,13 +39,18 @@ export function piecesOf(payload: Uint8Array, sizes: readonly number[]): Uint8Ar
   let offset = 0;
   for (const size of sizes) {
     if (size > payload.byteLength - offset) throw violation(`payload of ${payload.byteLength} bytes is too short`);
-    // Copy, so that a small, long-lived piece does not retain the whole receive buffer.
-    pieces.push(new Uint8Array(payload.subarray(offset, offset + size)));
+    pieces.push(retainable(payload.subarray(offset, offset + size)));
     offset += size;
   }
   if (offset !== payload.byteLength)
     throw violation(`payload of ${payload.byteLength} bytes; ${offset} are accounted for`);
   return pieces;
+}
+
+/** Returns a part of a received frame. Unless it nearly fills its buffer, it is copied, so as not to retain that. */
+export function retainable(part: Uint8Array): Uint8Array {
+  const { buffer, byteOffset, length } = part;
+  return length >= 0.9 * buffer.byteLength ? new Uint8Array(buffer, byteOffset, length) : new Uint8Array(part);
 }
 
 export function expectNoPayload(payload: Uint8Array): void {

@@ -34,8 +34,14 @@ export function gather(frames: readonly Frame[]): Uint8Array[] {
   return buffers;
 }
 
+/** Returns the frame, or a copy without `zeroCopy`, that calls `onSent` when it is written. */
+export function frameToQueue(frame: Frame, zeroCopy: boolean, onSent: (() => void) | undefined): Frame {
+  const queued = zeroCopy ? frame : copyOfFrame(frame);
+  return typeof onSent === "function" ? { ...queued, onWritten: onSent } : queued;
+}
+
 /** Returns a frame that shares no bytes with the message that it encodes. */
-export function copyOfFrame(frame: Frame): Frame {
+function copyOfFrame(frame: Frame): Frame {
   // The first chunk, the header, always belongs to the frame.
   return frame.chunks.length === 1 ? frame : { ...frame, chunks: [concatenate(frame.chunks, frame.byteCount)] };
 }

@@ -45,6 +45,20 @@ describe("a pair of nodes", () => {
     expect(() => a.network.setDirectoryStarts(0.5)).toThrow("starts must be an integer");
   });
 
+  test("reads a raft message's bytes only until onSent, and delivers large and small parts intact", async () => {
+    const [a, b] = await pairOf({ zeroCopy: true });
+    const parts = (): Uint8Array[] => [new Uint8Array(4 << 20).fill(1), Uint8Array.of(2)];
+    const data = parts();
+    const onSent = vi.fn(() => {
+      for (const bytes of data) bytes.fill(0);
+    });
+    a.network.raft.send({ kind: "proposeRequest", from: 1, to: 2, term: 1, data }, onSent);
+    await eventually(() => b.raft.length === 1 && onSent.mock.calls.length === 1);
+    const received = b.raft[0]!.kind === "proposeRequest" ? b.raft[0]!.data : [];
+    expect(parts().map((bytes, at) => Buffer.compare(bytes, received[at]!))).toEqual([0, 0]);
+    expect(received[1]!.buffer.byteLength).toBe(1);
+  });
+
   test("delivers raft messages in order, and those sent before there was a connection", async () => {
     const a = await nodeOf({ nodeId: 1 });
     const b = await nodeOf({ nodeId: 2 });

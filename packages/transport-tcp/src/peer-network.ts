@@ -1,4 +1,4 @@
-import type { Message, RaftNetwork } from "@chronik/raft-core";
+import type { Message } from "@chronik/raft-core";
 import type { ReplicationMessage, ReplicationNetwork } from "@chronik/wal";
 import { Acceptor, type AcceptorHandlers } from "./acceptor.ts";
 import { checkBytes, checkFunction, checkInteger, checkMethods, checkNodeId, mismatch } from "./arguments.ts";
@@ -20,9 +20,10 @@ import type { ConnectionEvent, RefusalEvent } from "./ports.ts";
 export class TcpPeerNetwork {
   /**
    * Sends Raft messages. If a peer is down or slow, the newest are kept. Messages to unknown nodes are dropped. `send`
-   * throws `invalidOptions` if the message is malformed.
+   * throws `invalidOptions` if the message is malformed. It calls `onSent` once the socket no longer reads the message's
+   * bytes, and never for a dropped message.
    */
-  readonly raft: RaftNetwork;
+  readonly raft: { send(message: Message, onSent?: () => void): void };
   /** Sends replication messages, with back-pressure. `send` throws `invalidOptions` if the message is malformed. */
   readonly replication: ReplicationNetwork;
   readonly #context: Context;
@@ -52,7 +53,7 @@ export class TcpPeerNetwork {
       isPeer: (node) => this.#peers.has(node),
       handlers: this.#acceptorHandlers(),
     });
-    this.raft = { send: (message) => this.#sendRaft(message) };
+    this.raft = { send: (message, onSent) => this.#sendRaft(message, onSent) };
     this.replication = { send: (node, message, onSent) => this.#sendReplication(node, message, onSent) };
     this.setPeers(options.peers ?? new Map());
   }
@@ -245,9 +246,9 @@ export class TcpPeerNetwork {
     cancelTimeout();
   }
 
-  #sendRaft(message: Message): void {
+  #sendRaft(message: Message, onSent?: () => void): void {
     checkRaftMessage(message, this.#context.identity.nodeId);
-    if (!this.#isClosed) this.#peers.get(message.to)?.raft.send(message);
+    if (!this.#isClosed) this.#peers.get(message.to)?.raft.send(message, onSent);
   }
 
   #sendReplication(node: number, message: ReplicationMessage, onSent?: () => void): boolean {

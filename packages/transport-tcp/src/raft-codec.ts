@@ -6,7 +6,7 @@
  * `BODIES`, and the compiler enforces both.
  */
 import type { Entry, EntryKind, Message } from "@chronik/raft-core";
-import { expectNoPayload, naturalOf, piecesOf, positiveOf, violation } from "./checks.ts";
+import { expectNoPayload, naturalOf, piecesOf, positiveOf, retainable, violation } from "./checks.ts";
 import { beginFrame, FRAME_TYPE, type Frame, finishFrame } from "./frame.ts";
 import { chronik } from "./generated/peer.js";
 
@@ -27,7 +27,7 @@ export function encodeRaftMessage(message: Message, clusterInstanceId = 0): Fram
 }
 
 /**
- * @returns A message that owns its bytes, and the sender's cluster instance id.
+ * @returns A message that may retain `payload`, and the sender's cluster instance id.
  * @throws {@link TransportError} `protocolViolation` if the message is invalid. Nothing else is thrown.
  */
 export function decodeRaftMessage(
@@ -76,7 +76,7 @@ const BODIES: { readonly [K in Kind]: (body: HeaderBody<K>, payload: Uint8Array)
     configuration: new Uint8Array(body.configuration ?? []),
     totalBytes: naturalOf(body.totalBytes, "total bytes"),
     offset: naturalOf(body.offset, "offset"),
-    data: new Uint8Array(payload),
+    data: retainable(payload),
     ...(body.dataOmitted === true ? { dataOmitted: true } : {}),
   }),
   installSnapshotResponse: (body) => ({ ...snapshotOf(body), offset: naturalOf(body.offset, "offset") }),

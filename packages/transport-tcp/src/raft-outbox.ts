@@ -1,5 +1,5 @@
 import type { Message } from "@chronik/raft-core";
-import { copyOfFrame } from "./gather.ts";
+import { frameToQueue } from "./gather.ts";
 import type { Context } from "./options.ts";
 import type { OutgoingConnection } from "./outgoing-connection.ts";
 import { encodeRaftMessage } from "./raft-codec.ts";
@@ -19,7 +19,7 @@ export class RaftOutbox {
   }
 
   /** Never throws, never blocks, never sends from inside the call. */
-  send(message: Message): void {
+  send(message: Message, onSent?: () => void): void {
     const { limits, clusterInstanceId, zeroCopy } = this.#context;
     const { queue } = this.connection;
     const frame = encodeRaftMessage(message, clusterInstanceId);
@@ -28,7 +28,7 @@ export class RaftOutbox {
       this.connection.reportTooLarge(`${message.kind} of ${frame.byteCount} bytes`);
       return;
     }
-    queue.push(zeroCopy ? frame : copyOfFrame(frame));
+    queue.push(frameToQueue(frame, zeroCopy, onSent));
     while (
       queue.frameCount > limits.raftQueueMessagesMax ||
       (queue.byteCount > limits.raftQueueBytesMax && queue.frameCount > 1)

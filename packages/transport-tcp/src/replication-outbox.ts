@@ -1,5 +1,5 @@
 import type { ReplicationMessage } from "@chronik/wal";
-import { copyOfFrame } from "./gather.ts";
+import { frameToQueue } from "./gather.ts";
 import type { Context } from "./options.ts";
 import type { OutgoingConnection } from "./outgoing-connection.ts";
 import { encodeReplicationMessage } from "./replication-codec.ts";
@@ -36,8 +36,7 @@ export class ReplicationOutbox {
       connection.reportTooLarge(`${message.kind} of ${message.topicId}-${message.partition}, ${frame.byteCount} bytes`);
       return true;
     }
-    const queued = this.#context.zeroCopy ? frame : copyOfFrame(frame);
-    connection.queue.push(typeof onSent === "function" ? { ...queued, onWritten: onSent } : queued);
+    connection.queue.push(frameToQueue(frame, this.#context.zeroCopy, onSent));
     connection.flushSoon();
     return true;
   }

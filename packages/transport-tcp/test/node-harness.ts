@@ -12,6 +12,7 @@ export interface NodeOptions {
   limits?: Partial<PeerNetworkLimits>;
   timers?: Timers;
   sockets?: Sockets;
+  zeroCopy?: boolean;
   port?: number;
   peers?: ReadonlyMap<number, PeerAddress>;
 }
@@ -49,6 +50,7 @@ export class TestNode {
       listen: { host: "127.0.0.1", port: options.port ?? 0 },
       peers: options.peers ?? new Map(),
       limits: options.limits ?? {},
+      zeroCopy: options.zeroCopy ?? false,
       logger: (record) => this.log.push(record),
       ...(options.timers ? { timers: options.timers } : {}),
       ...(options.sockets ? { sockets: options.sockets } : {}),
