@@ -2,9 +2,12 @@ import { open, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { nodePorts } from "@chronik/wal/node";
 import type { Files, FileWriter } from "../ports.ts";
+import { awaitedLater } from "../snapshots/awaited-later.ts";
+import { allocateReadBuffer } from "../snapshots/read-buffers.ts";
 
 /**
  * A sync of the log can have to wait for other dirty data on the same file system, so a snapshot is synced as it grows.
+ * Writing continues during a sync, for at most another interval.
  */
 const SYNC_INTERVAL_BYTES = 4 * 1024 * 1024;
 
@@ -19,15 +22,19 @@ export class SnapshotDirectory implements Files {
   async create(name: string): Promise<FileWriter> {
     const file = await open(join(this.#path, name), "wx", 0o600);
     let unsyncedBytes = 0;
+    let syncing = Promise.resolve();
     return {
       write: async (bytes) => {
         await file.appendFile(bytes);
         unsyncedBytes += bytes.length;
         if (unsyncedBytes < SYNC_INTERVAL_BYTES) return;
         unsyncedBytes = 0;
-        await file.datasync();
+        await syncing;
+        syncing = awaitedLater(file.datasync());
       },
       finish: async () => {
+        // The kernel reports a failed write to only one sync.
+        await syncing;
         await file.datasync();
         await file.close();
         await new Promise<void>((resolve, reject) =>
@@ -43,7 +50,7 @@ export class SnapshotDirectory implements Files {
 
   async read(name: string, position: number, sizeBytes: number): Promise<Buffer> {
     await using file = await open(join(this.#path, name), "r");
-    const buffer = Buffer.allocUnsafe(sizeBytes);
+    const buffer = allocateReadBuffer(sizeBytes);
     let filled = 0;
     for (let bytesRead = -1; bytesRead !== 0 && filled < sizeBytes; filled += bytesRead) {
       ({ bytesRead } = await file.read(buffer, filled, sizeBytes - filled, position + filled));

@@ -3,6 +3,8 @@ import { type PeerAddress, type Sockets, TcpPeerNetwork, TransportError } from "
 import { messageOf, RaftNodeError } from "../errors.ts";
 import { parseAddress } from "../members.ts";
 import type { Network, NetworkHandlers } from "../ports.ts";
+import { recycleReadBuffer } from "../snapshots/read-buffers.ts";
+import { CommitNotices } from "./commit-notices.ts";
 
 /** The same for all groups, which storage ids keep apart. It also salts the key of a secret. */
 export const CLUSTER_ID = "@chronik/raft-node";
@@ -21,6 +23,7 @@ export class TcpNetwork implements Network {
   readonly #network: TcpPeerNetwork;
   readonly #options: TcpNetworkOptions;
   readonly #connected = new Set<number>();
+  readonly #notices = new CommitNotices((message) => this.#transmit(message));
   /** Rejects the requests in flight, because the transport does not complete them after it is closed. */
   readonly #requests = new Set<(error: Error) => void>();
   #handlers: NetworkHandlers | null = null;
@@ -40,7 +43,10 @@ export class TcpNetwork implements Network {
       zeroCopy: true,
       limits: { pingTimeoutMs: timeoutMs, handshakeTimeoutMs: timeoutMs },
       handlers: {
-        onRaftMessage: (message) => this.#handlers?.onMessage(message),
+        onRaftMessage: (message) => {
+          this.#notices.onReceived(message);
+          this.#handlers?.onMessage(message);
+        },
         onConnection: ({ node, channel, direction, state }) => {
           if (channel !== "raft" || direction !== "outgoing") return;
           if (state === "up") this.#connected.add(node);
@@ -71,6 +77,7 @@ export class TcpNetwork implements Network {
   }
 
   setPeers(peers: ReadonlyMap<number, string>): void {
+    this.#notices.flush();
     for (const { node, channels } of this.#network.status()) {
       if (peers.get(node) === this.#peers.get(node)) continue;
       this.#bytesSentToFormerPeers += channels.raft.bytesSent;
@@ -86,7 +93,7 @@ export class TcpNetwork implements Network {
   }
 
   send(message: Message): void {
-    this.#network.raft.send(message);
+    this.#notices.send(message);
   }
 
   async ask(address: string, request: unknown): Promise<unknown> {
@@ -109,10 +116,17 @@ export class TcpNetwork implements Network {
 
   close(): Promise<void> {
     this.#isClosed = true;
+    this.#notices.flush();
     this.#handlers = null;
     this.#connected.clear();
     for (const reject of this.#requests) reject(new Error("the node is closed"));
     return this.#network.close();
+  }
+
+  /** Each chunk of a snapshot is read for one message, also if it is sent again. */
+  #transmit(message: Message): void {
+    const isChunk = message.kind === "installSnapshotRequest";
+    this.#network.raft.send(message, isChunk ? () => recycleReadBuffer(message.data) : undefined);
   }
 
   #objectionTo(address: string): string | null {

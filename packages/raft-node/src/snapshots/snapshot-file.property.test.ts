@@ -6,10 +6,19 @@ import { MemoryDisk } from "../testing/memory-disk.ts";
 import { readContent, readRecords, SnapshotWriter } from "./snapshot-file.ts";
 
 const BLOCK = 256 * 1024;
-const sizes = fc.array(fc.oneof(fc.nat(9), fc.integer({ min: BLOCK - 12, max: BLOCK + 4 }), fc.nat(3 * BLOCK)), {
-  minLength: 1,
-  maxLength: 5,
-});
+const sizes = fc.array(
+  fc.oneof(
+    fc.nat(9),
+    fc.integer({ min: BLOCK - 12, max: BLOCK + 4 }),
+    fc.nat(3 * BLOCK),
+    fc.integer({ min: 4 * BLOCK - 12, max: 4 * BLOCK }),
+    fc.nat(10 * BLOCK),
+  ),
+  {
+    minLength: 1,
+    maxLength: 5,
+  },
+);
 
 async function write(files: Files, records: readonly Buffer[]) {
   const writer = await SnapshotWriter.create(files, "a");
@@ -18,14 +27,14 @@ async function write(files: Files, records: readonly Buffer[]) {
 }
 
 test("records of any size survive a copy in chunks of any size", async () => {
-  const property = fc.asyncProperty(sizes, fc.integer({ min: 50_000, max: 4 * BLOCK }), async (lengths, chunkBytes) => {
+  const property = fc.asyncProperty(sizes, fc.integer({ min: 50_000, max: 6 * BLOCK }), async (lengths, chunkBytes) => {
     const { files } = new MemoryDisk(1).open();
     const records = lengths.map((length, at) => Buffer.alloc(length, at + 1));
     const original = await write(files, records);
     const writer = await SnapshotWriter.create(files, "b");
     for (let offset = 0; offset < original.sizeBytes; offset += chunkBytes) {
       const sizeBytes = Math.min(chunkBytes, original.sizeBytes - offset);
-      await writer.addBytes(await readContent(files, original, offset, sizeBytes));
+      await writer.addChunk(await readContent(files, original, offset, sizeBytes));
     }
     const copy = await writer.finish();
     const matches: boolean[] = [];

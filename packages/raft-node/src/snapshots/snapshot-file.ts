@@ -8,17 +8,26 @@ import type { StoredSnapshot } from "@chronik/raft-core";
 import { RaftNodeError } from "../errors.ts";
 import type { Files, FileWriter } from "../ports.ts";
 import { decodeValue, type Encoded, framedBytes, framedEnd, PREFIX_BYTES, readFramed, writeFramed } from "../values.ts";
+import { awaitedLater } from "./awaited-later.ts";
+import { recycleReadBuffer } from "./read-buffers.ts";
 
 const BLOCK_BYTES = 256 * 1024;
 const CHECKSUM_BYTES = 4;
+const STORED_BLOCK_BYTES = BLOCK_BYTES + CHECKSUM_BYTES;
+/** Number of blocks in one read or write of a long range. They are one chunk of a transfer. */
+const RUN_BLOCKS = 4;
 
-/** Writes a snapshot file through one reused block. */
+/** Writes a snapshot file through one reused buffer. */
 export class SnapshotWriter {
   readonly #name: string;
   readonly #file: FileWriter;
-  readonly #block = Buffer.allocUnsafeSlow(BLOCK_BYTES + CHECKSUM_BYTES);
-  #filled = 0;
-  #flushedBytes = 0;
+  /** Holds complete blocks with their checksums, and then the current block. */
+  readonly #buffer = Buffer.allocUnsafeSlow(RUN_BLOCKS * STORED_BLOCK_BYTES);
+  #blockStart = 0;
+  #end = 0;
+  #sealedBytes = 0;
+  /** The write of the last chunk. */
+  #writing = Promise.resolve();
 
   private constructor(name: string, file: FileWriter) {
     this.#name = name;
@@ -32,8 +41,8 @@ export class SnapshotWriter {
   /** Adds a record. Returns a promise only if a block has to be written, which the caller must await. */
   addRecord(record: Encoded): Promise<void> | undefined {
     const sizeBytes = framedBytes(record);
-    if (this.#filled + sizeBytes < BLOCK_BYTES) {
-      this.#filled = writeFramed(this.#block, this.#filled, record);
+    if (sizeBytes < this.#bytesLeftInBlock) {
+      this.#end = writeFramed(this.#buffer, this.#end, record);
       return undefined;
     }
     const framed = Buffer.allocUnsafe(sizeBytes);
@@ -43,30 +52,54 @@ export class SnapshotWriter {
 
   async addBytes(bytes: Uint8Array): Promise<void> {
     for (let at = 0; at < bytes.length;) {
-      const part = bytes.subarray(at, at + BLOCK_BYTES - this.#filled);
-      this.#block.set(part, this.#filled);
-      this.#filled += part.length;
+      const part = bytes.subarray(at, at + this.#bytesLeftInBlock);
+      this.#buffer.set(part, this.#end);
+      this.#end += part.length;
       at += part.length;
-      if (this.#filled === BLOCK_BYTES) await this.#flush();
+      if (this.#bytesLeftInBlock > 0) return;
+      this.#seal();
+      if (this.#end === this.#buffer.length || bytes.length - at < BLOCK_BYTES) await this.#flush();
     }
+  }
+
+  /**
+   * Adds a chunk of a transfer in the background, so that the next one can be on its way meanwhile. The bytes must not
+   * change. If the write fails, the next chunk or {@link finish} rejects.
+   */
+  async addChunk(bytes: Uint8Array): Promise<void> {
+    await this.#writing;
+    this.#writing = awaitedLater(this.addBytes(bytes));
   }
 
   /** Makes the snapshot durable. */
   async finish(): Promise<StoredSnapshot> {
-    if (this.#filled > 0) await this.#flush();
+    await this.#writing;
+    if (this.#end > 0) {
+      this.#seal();
+      await this.#flush();
+    }
     await this.#file.finish();
-    return { name: this.#name, sizeBytes: this.#flushedBytes };
+    return { name: this.#name, sizeBytes: this.#sealedBytes };
   }
 
-  discard(): Promise<void> {
-    return this.#file.discard();
+  async discard(): Promise<void> {
+    await Promise.allSettled([this.#writing]);
+    await this.#file.discard();
+  }
+
+  get #bytesLeftInBlock(): number {
+    return this.#blockStart + BLOCK_BYTES - this.#end;
+  }
+
+  #seal(): void {
+    const block = this.#buffer.subarray(this.#blockStart, this.#end);
+    this.#sealedBytes += block.length;
+    this.#blockStart = this.#end = this.#buffer.writeUInt32BE(crc32c(block), this.#end);
   }
 
   async #flush(): Promise<void> {
-    this.#block.writeUInt32BE(crc32c(this.#block.subarray(0, this.#filled)), this.#filled);
-    await this.#file.write(this.#block.subarray(0, this.#filled + CHECKSUM_BYTES));
-    this.#flushedBytes += this.#filled;
-    this.#filled = 0;
+    await this.#file.write(this.#buffer.subarray(0, this.#end));
+    this.#blockStart = this.#end = 0;
   }
 }
 
@@ -77,40 +110,114 @@ export async function readContent(
   offset: number,
   sizeBytes: number,
 ): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  const end = offset + sizeBytes;
-  for (let start = offset - (offset % BLOCK_BYTES); start < end; start += BLOCK_BYTES) {
-    const length = Math.min(BLOCK_BYTES, snapshot.sizeBytes - start);
-    const position = (start / BLOCK_BYTES) * (BLOCK_BYTES + CHECKSUM_BYTES);
-    const block = await files.read(snapshot.name, position, length + CHECKSUM_BYTES);
-    if (block.length < length + CHECKSUM_BYTES || crc32c(block.subarray(0, length)) !== block.readUInt32BE(length)) {
-      const range = `between bytes ${position} and ${position + length + CHECKSUM_BYTES}`;
+  const skippedBytes = offset % BLOCK_BYTES;
+  const start = offset - skippedBytes;
+  const blocks = Math.ceil((skippedBytes + sizeBytes) / BLOCK_BYTES);
+  const contentBytes = Math.min(blocks * BLOCK_BYTES, snapshot.sizeBytes - start);
+  const position = (start / BLOCK_BYTES) * STORED_BLOCK_BYTES;
+  const bytes = await files.read(snapshot.name, position, contentBytes + blocks * CHECKSUM_BYTES);
+  for (let block = 0; block < blocks; block++) {
+    const from = block * STORED_BLOCK_BYTES;
+    const to = from + Math.min(BLOCK_BYTES, contentBytes - block * BLOCK_BYTES);
+    if (bytes.length < to + CHECKSUM_BYTES || crc32c(bytes.subarray(from, to)) !== bytes.readUInt32BE(to)) {
+      const range = `between bytes ${position + from} and ${position + to + CHECKSUM_BYTES}`;
       throw new RaftNodeError("storageFailed", `the snapshot file ${snapshot.name} is corrupt ${range}`);
     }
-    parts.push(block.subarray(Math.max(0, offset - start), Math.min(length, end - start)));
+    // Closes the gaps that the checksums leave.
+    if (block > 0) bytes.copyWithin(block * BLOCK_BYTES, from, to);
   }
-  return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
+  return bytes.subarray(skippedBytes, skippedBytes + sizeBytes);
 }
 
-/** Decodes the records of a snapshot, whose content `read` returns. */
-export async function* readRecords(
-  totalBytes: number,
-  read: (offset: number, sizeBytes: number) => Promise<Buffer>,
-): AsyncGenerator<unknown> {
-  let buffer: Buffer = Buffer.alloc(0);
+type ReadRange = (offset: number, sizeBytes: number) => Promise<Buffer>;
+
+/** Decodes the records of a snapshot, whose content `read` returns. It takes ownership of those buffers. */
+export function readRecords(totalBytes: number, read: ReadRange): AsyncIterableIterator<unknown> {
+  const groups = readGroups(totalBytes, read);
+  let group: Buffer = Buffer.alloc(0);
   let position = 0;
-  let offset = 0;
-  while (position < buffer.length || offset < totalBytes) {
-    const end = buffer.length - position < PREFIX_BYTES ? position + PREFIX_BYTES : framedEnd(buffer, position);
-    if (end <= buffer.length) {
-      yield decodeValue(readFramed(buffer, position));
-      position = end;
-      continue;
+  let loading: Promise<boolean> | null = null;
+  const load = async (): Promise<boolean> => {
+    const { done, value } = await groups.next();
+    if (done) return false;
+    [group, position, loading] = [value, 0, null];
+    return true;
+  };
+  // Not a generator, which costs several promises per record.
+  const next = (): Promise<IteratorResult<unknown>> => {
+    if (position === group.length) {
+      loading ??= load();
+      return loading.then((hasMore) => (hasMore ? next() : { done: true, value: undefined }));
     }
-    const sizeBytes = Math.min(Math.ceil((end - buffer.length) / BLOCK_BYTES) * BLOCK_BYTES, totalBytes - offset);
-    if (sizeBytes === 0) throw new RaftNodeError("storageFailed", "a snapshot ends in the middle of a record");
-    buffer = Buffer.concat([buffer.subarray(position), await read(offset, sizeBytes)]);
-    position = 0;
-    offset += sizeBytes;
+    const encoded = readFramed(group, position);
+    position = framedEnd(group, position);
+    return decodeRecord(encoded);
+  };
+  return {
+    next,
+    [Symbol.asyncIterator]() {
+      return this;
+    },
+  };
+}
+
+async function decodeRecord(encoded: Encoded): Promise<IteratorResult<unknown>> {
+  return { done: false, value: decodeValue(encoded) };
+}
+
+/**
+ * Yields the content as groups of whole records. Each is valid until the next is requested. The event loop gets a turn
+ * after about a block, because the state machine may consume the records without any I/O.
+ */
+async function* readGroups(totalBytes: number, read: ReadRange): AsyncGenerator<Buffer> {
+  /** The beginning of a record that continues in the next run. */
+  let parts: Buffer[] = [];
+  let partBytes = 0;
+  for await (const run of readRuns(totalBytes, read)) {
+    let position = 0;
+    while (position < run.length) {
+      const end = partBytes === 0 ? endOfGroup(run, position) : position;
+      if (end > position) {
+        yield run.subarray(position, end);
+        position = end;
+        await new Promise((resolve) => setImmediate(resolve));
+        continue;
+      }
+      const part = Buffer.from(run.subarray(position, position + sizeOfRecord(parts, partBytes) - partBytes));
+      parts.push(part);
+      partBytes += part.length;
+      position += part.length;
+      if (partBytes < sizeOfRecord(parts, partBytes)) continue;
+      yield Buffer.concat(parts);
+      [parts, partBytes] = [[], 0];
+    }
+  }
+  if (partBytes > 0) throw new RaftNodeError("storageFailed", "a snapshot ends in the middle of a record");
+}
+
+/** Returns the end of the whole records that begin within a block's length from `start`. */
+function endOfGroup(run: Buffer, start: number): number {
+  let end = start;
+  while (end < start + BLOCK_BYTES && end + PREFIX_BYTES <= run.length && framedEnd(run, end) <= run.length) {
+    end = framedEnd(run, end);
+  }
+  return end;
+}
+
+/** Returns the framed size of the record that begins with `parts`, or that of its prefix while that is incomplete. */
+function sizeOfRecord(parts: readonly Buffer[], partBytes: number): number {
+  return partBytes < PREFIX_BYTES ? PREFIX_BYTES : framedEnd(Buffer.concat(parts, PREFIX_BYTES), 0);
+}
+
+/** Yields the content, and reads one run ahead. Each is valid until the next is requested. */
+async function* readRuns(totalBytes: number, read: ReadRange): AsyncGenerator<Buffer> {
+  const runBytes = RUN_BLOCKS * BLOCK_BYTES;
+  const readAt = (offset: number): Promise<Buffer> | null =>
+    offset < totalBytes ? awaitedLater(read(offset, Math.min(runBytes, totalBytes - offset))) : null;
+  for (let offset = runBytes, reading = readAt(0); reading !== null; offset += runBytes) {
+    const run = await reading;
+    reading = readAt(offset);
+    yield run;
+    recycleReadBuffer(run);
   }
 }
