@@ -14,7 +14,7 @@ export class Machine {
 
   apply(command: Command, { index }: { readonly index: number }): void {
     this.appliedIndex = index;
-    if (command instanceof Uint8Array) return this.#put(command);
+    if (command instanceof Uint8Array) return this.#put(Buffer.from(command));
     const pad = createPadding(command.first);
     for (let number = command.first; number < command.first + command.count; number++) {
       const record = pad(RECORD_BYTES);
@@ -30,14 +30,14 @@ export class Machine {
     return () => captured;
   }
 
-  async restore(records: AsyncIterable<Uint8Array>): Promise<void> {
+  /** Keeps the buffers that it is given, as the Go machine keeps those into which it reads. */
+  async restore(records: AsyncIterable<Buffer>): Promise<void> {
     this.records.clear();
     for await (const record of records) this.#put(record);
     this.restores++;
   }
 
-  #put(bytes: Uint8Array): void {
-    const copy = Buffer.from(bytes);
-    this.records.set(copy.toString("latin1", 0, KEY_BYTES), copy);
+  #put(record: Buffer): void {
+    this.records.set(record.toString("latin1", 0, KEY_BYTES), record);
   }
 }

@@ -29,7 +29,10 @@ serve<BenchNode>({
     await node.submit(range);
   },
   startLoad(load) {
-    stopLoad = startLoad(load, (command) => node.submit(command));
+    stopLoad = startLoad(load, {
+      write: (record) => node.submit(record),
+      read: (key) => node.read(() => machine.records.get(key)),
+    });
   },
   stopLoad: () => stopLoad(),
   snapshot: async () => (await node.snapshot()).bytes,

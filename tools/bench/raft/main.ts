@@ -10,12 +10,12 @@ import { GROUPS, type Row } from "./rows.ts";
 const HELP = `npm run bench -- raft [options]
 
 Compare @chronik/raft-node with hashicorp/raft on BoltDB, and check its targets. Each cluster is three processes that
-sync every write, and the clients run in the leader's process. Needs Linux and Go. Exits with code 1 if a target is
+sync every write, and the clients run inside those processes. Needs Linux and Go. Exits with code 1 if a target is
 missed.
 
   --only <rows>      Measure only these rows (repeatable): ${Object.keys(GROUPS).join(", ")}
   --state-mb <n>     Size of the state for transfer, add and snapshot (default 300)
-  --seconds <n>      Duration of a turn of writes (default 4)
+  --seconds <n>      Duration of a turn of writes or reads (default 4)
   --rounds <n>       Measured turns per system; times and rates are medians, pauses and memory the worst (default 3)`;
 
 const { values } = parseFlags(HELP, {

@@ -4,9 +4,9 @@ import { until } from "../../raft-node/until.ts";
 import type { BenchProcess, Cluster } from "./cluster.ts";
 import type { CountingProxy } from "./counting-proxy.ts";
 import { measurePeakGrowth } from "./memory.ts";
-import { type LoadResult, RECORD_BYTES } from "./protocol.ts";
+import { type LoadResult, type Operation, RECORD_BYTES, SMALL_WRITES } from "./protocol.ts";
 
-export const BACKGROUND_LOAD = { perSecond: 1000 };
+export const BACKGROUND_LOAD = { ...SMALL_WRITES, perSecond: 1000 };
 const RECORDS_PER_FILL = 2000;
 /** More than the 10,240 entries that hashicorp/raft keeps after a snapshot, so that a new node needs the snapshot. */
 const LOG_ENTRIES_MIN = 12_000;
@@ -14,12 +14,37 @@ const SETTLE_MS = 1000;
 /** V8's young generation grows for a few seconds under the background load, whether or not a snapshot is taken. */
 const WARM_UP_MS = 4000;
 
-export async function measureWritesPerSecond(cluster: Cluster, clients: number, seconds: number): Promise<number> {
+export interface Workload extends Operation {
+  readonly clients: number;
+  /** Divides the clients among the followers. Default: they are on the leader. */
+  readonly isOnFollowers?: boolean;
+}
+
+export async function measureCallsPerSecond(cluster: Cluster, workload: Workload, seconds: number): Promise<number> {
+  const { isOnFollowers, clients, ...operation } = workload;
   const leader = await cluster.leader();
-  await leader.call("startLoad", { clients });
+  const followers = cluster.members.map((member) => member.process).filter((node) => node !== leader);
+  const nodes = isOnFollowers ? followers : [leader];
+  const forwardTo = isOnFollowers ? (await leader.call("status")).forwardingAddress : undefined;
+  const load = { ...operation, clients: clients / nodes.length, forwardTo };
+  await Promise.all(nodes.map((node) => node.call("startLoad", load)));
   await sleep(1000 * seconds, undefined, { signal: cluster.signal });
-  const result = await stopLoad(leader);
-  return result.writes / result.seconds;
+  const results = await Promise.all(nodes.map(stopLoad));
+  return results.reduce((sum, result) => sum + result.successes / result.seconds, 0);
+}
+
+/** Appends at least this many small writes, and waits until every node has applied them. */
+export async function appendWrites(cluster: Cluster, count: number): Promise<void> {
+  const leader = await cluster.leader();
+  const { appliedIndex } = await leader.call("status");
+  await leader.call("startLoad", { ...SMALL_WRITES, clients: 256 });
+  await until("the log to grow", cluster.signal, async () => {
+    return (await leader.call("status")).appliedIndex >= appliedIndex + count;
+  });
+  await stopLoad(leader);
+  await until("the followers to catch up", cluster.signal, async () => {
+    return new Set((await cluster.statuses()).map((status) => status.appliedIndex)).size === 1;
+  });
 }
 
 /** Takes a snapshot on the leader during the background load. */
@@ -89,15 +114,7 @@ async function prepareState(cluster: Cluster, stateBytes: number): Promise<Bench
   }
   // Otherwise a snapshot could reuse the memory of the fill's garbage. The writes return the heap to its working size.
   await leader.call("collectGarbage");
-  const filled = await leader.call("status");
-  await leader.call("startLoad", { clients: 256 });
-  await until("the log to grow", cluster.signal, async () => {
-    return (await leader.call("status")).appliedIndex >= filled.appliedIndex + LOG_ENTRIES_MIN;
-  });
-  await stopLoad(leader);
-  await until("the followers to catch up", cluster.signal, async () => {
-    return new Set((await cluster.statuses()).map((status) => status.appliedIndex)).size === 1;
-  });
+  await appendWrites(cluster, LOG_ENTRIES_MIN);
   return leader;
 }
 
@@ -115,8 +132,8 @@ async function untilRestored(cluster: Cluster, node: BenchProcess): Promise<void
   if (new Set(counts).size > 1) throw new Error(`the nodes have different numbers of records: ${counts.join(", ")}`);
 }
 
-async function stopLoad(leader: BenchProcess): Promise<LoadResult> {
-  const result = await leader.call("stopLoad");
-  if (result.failures > 0) throw new Error(`${result.failures} writes failed; the leader's log has the first error`);
+export async function stopLoad(node: BenchProcess): Promise<LoadResult> {
+  const result = await node.call("stopLoad");
+  if (result.failures > 0) throw new Error(`${result.failures} calls failed; the node's log has the first error`);
   return result;
 }

@@ -1,7 +1,7 @@
 /** What the node programs of both systems implement: `chronik-node.ts` and `hashicorp/`. */
 import type { MemberOptions } from "../../raft-node/cluster.ts";
 
-export const WRITE_BYTES = 128;
+export const SMALL_WRITES: Operation = { kind: "write", bytes: 128, keys: 10_000 };
 /** The size of one record of the large state, including its key. */
 export const RECORD_BYTES = 1000;
 
@@ -17,16 +17,32 @@ export interface Status {
   readonly records: number;
   /** The number of snapshots that the state machine has restored completely. */
   readonly restores: number;
+  /** Where followers send their writes, if the library does not forward them. */
+  readonly forwardingAddress?: string;
 }
 
-/** Either clients that each wait for one write at a time, or a fixed rate that does not wait for acknowledgments. */
-export type Load = { readonly clients: number } | { readonly perSecond: number };
+/** What each call of a load does. */
+export interface Operation {
+  readonly kind: "write" | "read";
+  /** The size of a write, including its key. */
+  readonly bytes: number;
+  /** The number of keys, which the calls use in turn. */
+  readonly keys: number;
+}
+
+export type Load = Operation & {
+  /** On a follower, the leader's `forwardingAddress`, if it has one. */
+  readonly forwardTo?: string | undefined;
+} & (
+    | { /** Clients that each wait for one call at a time. */ readonly clients: number }
+    | { /** A fixed rate that does not wait for results. */ readonly perSecond: number }
+  );
 
 export interface LoadResult {
-  readonly writes: number;
+  readonly successes: number;
   readonly failures: number;
   readonly seconds: number;
-  /** The longest time without an acknowledgment. */
+  /** The longest time without a success. */
   readonly longestPauseMs: number;
 }
 
@@ -36,7 +52,7 @@ export interface BenchNode {
   /** Submits one command from which every node generates `count` records, so that the state does not fill the log. */
   fill(range: { readonly first: number; readonly count: number }): Promise<void>;
   startLoad(load: Load): void;
-  /** Waits for the writes in flight. */
+  /** Waits for the calls in flight. */
   stopLoad(): Promise<LoadResult>;
   /** Returns the size of the snapshot in bytes. */
   snapshot(): Promise<number>;

@@ -5,13 +5,15 @@ import { inTurnOrder, takeTurns } from "../shared/turns.ts";
 import { Cluster, type ClusterOptions, type System } from "./cluster.ts";
 import { CountingProxy } from "./counting-proxy.ts";
 import {
+  appendWrites,
   BACKGROUND_LOAD,
   measureAdd,
+  measureCallsPerSecond,
   measureSnapshot,
   measureTransfer,
-  measureWritesPerSecond,
+  type Workload,
 } from "./measurements.ts";
-import { WRITE_BYTES } from "./protocol.ts";
+import { SMALL_WRITES } from "./protocol.ts";
 
 export interface Bench extends ClusterOptions {
   /** Chronik, then hashicorp/raft. */
@@ -45,10 +47,9 @@ export const GROUPS: Readonly<Record<string, (bench: Bench) => Promise<Row[]>>> 
     return [
       {
         label: `adding a node to ${formatMegabytes(bench.stateBytes)} during ${rate} writes/s`,
-        cells: times.map((seconds) => `${seconds.toFixed(1)} s`),
-        target: "finishes",
-        // A turn that does not finish throws.
-        isMet: true,
+        cells: [`${formatSeconds(times[0]!)} (${(times[0]! / times[1]!).toFixed(2)}×)`, formatSeconds(times[1]!)],
+        target: "at most 1×",
+        isMet: times[0]! <= times[1]!,
       },
       limitRow("  elections meanwhile", elections, 0, String),
     ];
@@ -65,33 +66,73 @@ export const GROUPS: Readonly<Record<string, (bench: Bench) => Promise<Row[]>>> 
     ];
   },
 
-  writes(bench) {
-    const options = { ...bench, automaticSnapshots: true };
-    return Cluster.run(bench.systems[0], options, (chronik) =>
-      Cluster.run(bench.systems[1], options, async (hashicorp) => [
-        await writesRow(bench, [chronik, hashicorp], { clients: 64, ratioMin: 2 }),
-        await writesRow(bench, [chronik, hashicorp], { clients: 1, ratioMin: 1 }),
-      ]),
-    );
-  },
+  writes: (bench) =>
+    rateRows(bench, [
+      { label: "writes/s of 128 B with 64 clients", ...SMALL_WRITES, clients: 64, ratioMin: 4 },
+      { label: "writes/s of 128 B with one client", ...SMALL_WRITES, clients: 1, ratioMin: 2 },
+    ]),
+
+  followers: (bench) =>
+    rateRows(bench, [
+      {
+        label: "writes/s of 128 B with 64 clients on followers",
+        ...SMALL_WRITES,
+        clients: 64,
+        isOnFollowers: true,
+        ratioMin: 1,
+      },
+    ]),
+
+  large: (bench) =>
+    rateRows(bench, [
+      { label: "writes/s of 64 KB with 64 clients", kind: "write", bytes: 64_000, keys: 100, clients: 64, ratioMin: 1 },
+    ]),
+
+  reads: (bench) =>
+    rateRows(bench, [
+      { label: "linearizable reads/s with 64 clients", ...SMALL_WRITES, kind: "read", clients: 64, ratioMin: 1 },
+      { label: "linearizable reads/s with one client", ...SMALL_WRITES, kind: "read", clients: 1, ratioMin: 1 },
+    ]),
 };
 
-async function writesRow(
+interface Comparison extends Workload {
+  readonly label: string;
+  /** The target for Chronik's rate, as a multiple of hashicorp/raft's. */
+  readonly ratioMin: number;
+}
+
+/** Measures the rates on one cluster of each system. */
+function rateRows(bench: Bench, comparisons: readonly Comparison[]): Promise<Row[]> {
+  const options = { ...bench, automaticSnapshots: true };
+  return Cluster.run(bench.systems[0], options, (chronik) =>
+    Cluster.run(bench.systems[1], options, async (hashicorp) => {
+      const rows: Row[] = [];
+      for (const comparison of comparisons) rows.push(await rateRow(bench, [chronik, hashicorp], comparison));
+      return rows;
+    }),
+  );
+}
+
+async function rateRow(
   { systems, rounds, seconds }: Bench,
   clusters: readonly Cluster[],
-  { clients, ratioMin }: { readonly clients: number; readonly ratioMin: number },
+  { label, ratioMin, ...workload }: Comparison,
 ): Promise<Row> {
-  const load = clients === 1 ? "one client" : `${clients} clients`;
-  const rates = await takeTurns(systems, { rounds, unit: `writes/s with ${load}` }, (system) =>
-    measureWritesPerSecond(clusters[systems.indexOf(system)]!, clients, seconds),
+  if (workload.kind === "read") for (const cluster of clusters) await appendWrites(cluster, workload.keys);
+  const rates = await takeTurns(systems, { rounds, unit: label }, (system) =>
+    measureCallsPerSecond(clusters[systems.indexOf(system)]!, workload, seconds),
   );
   const ratio = rates[0]! / rates[1]!;
   return {
-    label: `writes/s of ${WRITE_BYTES} B with ${load}`,
+    label,
     cells: [`${formatInteger(rates[0]!)} (${ratio.toFixed(2)}×)`, formatInteger(rates[1]!)],
     target: `at least ${ratioMin}×`,
     isMet: ratio >= ratioMin,
   };
+}
+
+function formatSeconds(seconds: number): string {
+  return `${seconds.toFixed(2)} s`;
 }
 
 function limitRow(label: string, values: readonly number[], limit: number, format: (value: number) => string): Row {

@@ -10,18 +10,24 @@ import (
 	"time"
 )
 
-const (
-	writeBytes = 128
-	keys       = 10_000
-)
+type keyValueStore interface {
+	// write stores a record, which is a key followed by its value.
+	write(record []byte) error
+	// read reads linearizably.
+	read(key string) ([]byte, error)
+}
 
 type loadOptions struct {
+	Kind      string
+	Bytes     int
+	Keys      int64
+	ForwardTo string
 	Clients   int
 	PerSecond float64
 }
 
 type loadResult struct {
-	Writes         int     `json:"writes"`
+	Successes      int     `json:"successes"`
 	Failures       int     `json:"failures"`
 	Seconds        float64 `json:"seconds"`
 	LongestPauseMs float64 `json:"longestPauseMs"`
@@ -29,8 +35,9 @@ type loadResult struct {
 
 // load runs the clients of ../chronik-load.ts.
 type load struct {
-	submit    func([]byte) error
-	template  [writeBytes]byte
+	options   loadOptions
+	store     keyValueStore
+	template  []byte
 	start     time.Time
 	sent      atomic.Int64
 	isStopped atomic.Bool
@@ -42,13 +49,14 @@ type load struct {
 	result       loadResult
 }
 
-func startLoad(options loadOptions, submit func([]byte) error) *load {
-	l := &load{submit: submit, start: time.Now(), acknowledged: time.Now()}
-	rand.Read(l.template[:])
+func startLoad(options loadOptions, store keyValueStore) *load {
+	l := &load{options: options, store: store, start: time.Now(), acknowledged: time.Now()}
+	l.template = make([]byte, options.Bytes)
+	rand.Read(l.template)
 	for range options.Clients {
 		l.running.Go(func() {
 			for !l.isStopped.Load() {
-				l.write()
+				l.call()
 			}
 		})
 	}
@@ -61,15 +69,23 @@ func startLoad(options loadOptions, submit func([]byte) error) *load {
 func (l *load) runAtRate(perSecond float64) {
 	for started := 0.0; !l.isStopped.Load(); time.Sleep(time.Millisecond) {
 		for ; started < time.Since(l.start).Seconds()*perSecond; started++ {
-			l.running.Go(l.write)
+			l.running.Go(l.call)
 		}
 	}
 }
 
-func (l *load) write() {
-	command := bytes.Clone(l.template[:])
-	copy(command, fmt.Sprintf("%08d", l.sent.Add(1)%keys))
-	err := l.submit(command)
+func (l *load) execute(key string) error {
+	if l.options.Kind == "read" {
+		_, err := l.store.read(key)
+		return err
+	}
+	record := bytes.Clone(l.template)
+	copy(record, key)
+	return l.store.write(record)
+}
+
+func (l *load) call() {
+	err := l.execute(fmt.Sprintf("%08d", l.sent.Add(1)%l.options.Keys))
 	l.lock.Lock()
 	defer l.lock.Unlock()
 	if err != nil {
@@ -79,12 +95,12 @@ func (l *load) write() {
 		return
 	}
 	now := time.Now()
-	l.result.Writes++
+	l.result.Successes++
 	l.result.LongestPauseMs = max(l.result.LongestPauseMs, 1000*now.Sub(l.acknowledged).Seconds())
 	l.acknowledged = now
 }
 
-// stop waits for the writes in flight.
+// stop waits for the calls in flight.
 func (l *load) stop() loadResult {
 	l.isStopped.Store(true)
 	l.running.Wait()

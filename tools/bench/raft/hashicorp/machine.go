@@ -52,6 +52,12 @@ func (m *machine) Apply(entry *raft.Log) any {
 	return nil
 }
 
+func (m *machine) get(key string) []byte {
+	m.lock.Lock()
+	defer m.lock.Unlock()
+	return m.values[key]
+}
+
 // Snapshot captures the state with a shallow copy. The library persists it in the background.
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	m.lock.Lock()

@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"time"
@@ -19,10 +20,11 @@ import (
 const timeout = 10 * time.Second
 
 type node struct {
-	raft      *raft.Raft
-	snapshots raft.SnapshotStore
-	machine   machine
-	load      *load
+	raft       *raft.Raft
+	snapshots  raft.SnapshotStore
+	machine    machine
+	load       *load
+	forwarding forwarding
 }
 
 type openOptions struct {
@@ -77,6 +79,10 @@ func (n *node) open(options openOptions) error {
 		return err
 	}
 
+	if err := n.forwarding.listen(n.write); err != nil {
+		return err
+	}
+
 	n.snapshots = snapshots
 	n.machine.values = map[string][]byte{}
 	n.raft, err = raft.NewRaft(config, &n.machine, logs, store, snapshots, transport)
@@ -95,24 +101,45 @@ func (n *node) status() map[string]any {
 	n.machine.lock.Lock()
 	defer n.machine.lock.Unlock()
 	return map[string]any{
-		"isLeader":     n.raft.State() == raft.Leader,
-		"term":         n.raft.CurrentTerm(),
-		"appliedIndex": n.machine.appliedIndex,
-		"records":      len(n.machine.values),
-		"restores":     n.machine.restores,
+		"isLeader":          n.raft.State() == raft.Leader,
+		"term":              n.raft.CurrentTerm(),
+		"appliedIndex":      n.machine.appliedIndex,
+		"records":           len(n.machine.values),
+		"restores":          n.machine.restores,
+		"forwardingAddress": n.forwarding.address,
 	}
 }
 
-func (n *node) submit(command []byte) error {
-	return n.raft.Apply(command, timeout).Error()
+func (n *node) write(record []byte) error {
+	if n.forwarding.leader != nil {
+		return n.forwarding.write(record)
+	}
+	return n.raft.Apply(record, timeout).Error()
+}
+
+// read builds a linearizable read from the library's parts, without a log entry (thesis, section 6.4). It requires that
+// the leader has committed an entry in its term. AppliedIndex counts entries that are still queued for the state
+// machine, which makes no difference while nothing is written.
+func (n *node) read(key string) ([]byte, error) {
+	readIndex := n.raft.CommitIndex()
+	if err := n.raft.VerifyLeader().Error(); err != nil {
+		return nil, err
+	}
+	for n.raft.AppliedIndex() < readIndex {
+		runtime.Gosched()
+	}
+	return n.machine.get(key), nil
 }
 
 func (n *node) fill(command json.RawMessage) error {
-	return n.submit(command)
+	return n.write(command)
 }
 
 func (n *node) startLoad(options loadOptions) error {
-	n.load = startLoad(options, n.submit)
+	if err := n.forwarding.connect(options.ForwardTo); err != nil {
+		return err
+	}
+	n.load = startLoad(options, n)
 	return nil
 }
 
