@@ -76,8 +76,8 @@ export class Reader {
 
 /** An iterator would read the state after the query has ended, while commands change it. */
 function checkResult(result: unknown): unknown {
-  const isIterable = Symbol.iterator in Object(result) || Symbol.asyncIterator in Object(result);
-  if (isIterable && typeof (result as Partial<Iterator<unknown>>).next === "function") {
+  if (typeof (result as Partial<Iterator<unknown>> | null | undefined)?.next !== "function") return result;
+  if (Symbol.iterator in Object(result) || Symbol.asyncIterator in Object(result)) {
     throw new TypeError("the query returned an iterator; consume it in the query, for example with [...iterator]");
   }
   return result;

@@ -204,8 +204,10 @@ export class Submitter {
     loop.batch(() => {
       for (; this.#unsentSequence < this.#nextSequence; this.#unsentSequence++) {
         const { data, isBound } = this.#batches[this.#unsentSequence - this.#floor()]!;
-        setFloor(data, this.#floor());
-        if (!loop.propose([isBound ? withoutCommands(data) : data]).ok) return;
+        // A copy, because the log or the network may still have the bytes of the first proposal.
+        const again = Buffer.from(new Uint8Array(isBound ? withoutCommands(data) : data).buffer);
+        setFloor(again, this.#floor());
+        if (!loop.propose([again]).ok) return;
       }
       while (this.#mayPropose() && this.#proposeQueued(loop));
     });

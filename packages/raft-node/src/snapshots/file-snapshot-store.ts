@@ -5,7 +5,8 @@ import { lacksSpace } from "../failures.ts";
 import type { Files } from "../ports.ts";
 import type { Capture, Replica } from "../replica.ts";
 import { encodeValue } from "../values.ts";
-import { readContent, readRecords, SnapshotWriter } from "./snapshot-file.ts";
+import { readContent, SnapshotWriter } from "./snapshot-file.ts";
+import { readRecords } from "./snapshot-records.ts";
 
 export interface FileSnapshotStoreOptions {
   readonly files: Files;
@@ -198,7 +199,7 @@ export class FileSnapshotStore implements SnapshotStore {
         if (this.#shortage !== null) await this.#requireSpace(totalBytes);
         this.#receiving = await this.#create();
       }
-      await this.#receiving!.addBytes(data);
+      await this.#receiving!.addChunk(data);
       this.bytesReceived += data.length;
       if (offset >= this.#furthestOffset) this.progress += data.length;
       this.#furthestOffset = Math.max(this.#furthestOffset, offset + data.length);

@@ -3,7 +3,8 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Files } from "../ports.ts";
 import { MemoryDisk } from "../testing/memory-disk.ts";
-import { readContent, readRecords, SnapshotWriter } from "./snapshot-file.ts";
+import { readContent, SnapshotWriter } from "./snapshot-file.ts";
+import { readRecords } from "./snapshot-records.ts";
 
 const BLOCK = 256 * 1024;
 const sizes = fc.array(

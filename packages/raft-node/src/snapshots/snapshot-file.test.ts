@@ -6,7 +6,8 @@ import { SnapshotDirectory } from "../nodejs/snapshot-directory.ts";
 import type { Files } from "../ports.ts";
 import { MemoryDisk } from "../testing/memory-disk.ts";
 import { allocateReadBuffer, recycleReadBuffer } from "./read-buffers.ts";
-import { readContent, readRecords, SnapshotWriter } from "./snapshot-file.ts";
+import { readContent, SnapshotWriter } from "./snapshot-file.ts";
+import { readRecords } from "./snapshot-records.ts";
 
 const MIB = 1024 * 1024;
 
