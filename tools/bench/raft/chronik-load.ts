@@ -1,14 +1,17 @@
 /** The clients inside a node's process. `hashicorp/load.go` is the same in Go. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { KEY_BYTES } from "./chronik-machine.ts";
-import type { Load, LoadResult } from "./protocol.ts";
+import { KEY_BYTES, type Load, type LoadResult } from "./protocol.ts";
 
 export interface KeyValueStore {
   /** @param record A key followed by its value. */
   write(record: Buffer): Promise<unknown>;
   /** Reads linearizably. */
   read(key: string): Promise<unknown>;
+}
+
+export function keyOf(number: number): string {
+  return String(number).padStart(KEY_BYTES, "0");
 }
 
 /** Starts the calls, and returns the function that stops. */
@@ -27,7 +30,7 @@ export function startLoad(load: Load, store: KeyValueStore): () => Promise<LoadR
   }
 
   async function call(): Promise<void> {
-    const key = String(sent++ % load.keys).padStart(KEY_BYTES, "0");
+    const key = keyOf(sent++ % load.keys);
     try {
       await (load.kind === "write" ? write(key) : store.read(key));
     } catch (error) {

@@ -1,19 +1,28 @@
 /** The key-value state machine of the benchmark. `hashicorp/machine.go` is the same in Go. */
 import { createPadding } from "../../raft-node/padding.ts";
-import { RECORD_BYTES } from "./protocol.ts";
-
-export const KEY_BYTES = 8;
+import type { Application } from "./chronik-application.ts";
+import { KEY_BYTES, RECORD_BYTES, type RecordRange } from "./protocol.ts";
 
 /** A write is a key followed by its value, and so is a record of a snapshot. */
-export type Command = Uint8Array | { readonly first: number; readonly count: number };
+type Command = Uint8Array | RecordRange;
 
-export class Machine {
+export function openMap(): Application {
+  const machine = new Machine();
+  return {
+    machine,
+    writeCommand: (record) => record,
+    fillCommand: (range) => range,
+    get: (key) => machine.records.get(key),
+    counts: () => ({ records: machine.records.size, restores: machine.restores }),
+    close() {},
+  };
+}
+
+class Machine {
   readonly records = new Map<string, Uint8Array>();
-  appliedIndex = 0;
   restores = 0;
 
-  apply(command: Command, { index }: { readonly index: number }): void {
-    this.appliedIndex = index;
+  apply(command: Command): void {
     if (command instanceof Uint8Array) return this.#put(Buffer.from(command));
     const pad = createPadding(command.first);
     for (let number = command.first; number < command.first + command.count; number++) {

@@ -15,6 +15,7 @@ missed.
 
   --only <rows>      Measure only these rows (repeatable): ${Object.keys(GROUPS).join(", ")}
   --state-mb <n>     Size of the state for transfer, add and snapshot (default 300)
+  --sqlite-mb <n>    Size of the database for restart (default 1000)
   --seconds <n>      Duration of a turn of writes or reads (default 4)
   --rounds <n>       Measured turns per system; times and rates are medians, pauses and memory the worst (default 3)`;
 
@@ -22,11 +23,13 @@ const { values } = parseFlags(HELP, {
   options: {
     only: { type: "string", multiple: true, default: Object.keys(GROUPS) },
     "state-mb": { type: "string", default: "300" },
+    "sqlite-mb": { type: "string", default: "1000" },
     seconds: { type: "string", default: "4" },
     rounds: { type: "string", default: "3" },
   },
 });
 const stateBytes = 1e6 * positiveInteger("state-mb", values["state-mb"]);
+const sqliteBytes = 1e6 * positiveInteger("sqlite-mb", values["sqlite-mb"]);
 const seconds = positiveInteger("seconds", values.seconds);
 const rounds = positiveInteger("rounds", values.rounds);
 for (const name of values.only) if (!Object.hasOwn(GROUPS, name)) exitWithUsageError(`unknown rows "${name}"`);
@@ -43,7 +46,7 @@ await inTempDir({ name: "bench-raft" }, async (directory, signal) => {
   const rows: Row[] = [];
   for (const name of values.only) {
     console.error(`measuring ${name}`);
-    rows.push(...(await GROUPS[name]!({ systems, directory, signal, stateBytes, seconds, rounds })));
+    rows.push(...(await GROUPS[name]!({ systems, directory, signal, stateBytes, sqliteBytes, seconds, rounds })));
   }
   const format = (...cells: string[]): string => formatRow(cells, 50, 21);
   console.log(`Three processes that sync every write; ${ENVIRONMENT_TEXT}`);

@@ -1,15 +1,19 @@
 /** The measurements of one turn. Each is the same for both systems. */
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Member } from "../../raft-node/cluster.ts";
 import { until } from "../../raft-node/until.ts";
+import { keyOf } from "./chronik-load.ts";
 import type { BenchProcess, Cluster } from "./cluster.ts";
 import type { CountingProxy } from "./counting-proxy.ts";
 import { measurePeakGrowth } from "./memory.ts";
-import { type LoadResult, type Operation, RECORD_BYTES, SMALL_WRITES } from "./protocol.ts";
+import { type BenchNode, type LoadResult, type Operation, RECORD_BYTES, SMALL_WRITES } from "./protocol.ts";
 
 export const BACKGROUND_LOAD = { ...SMALL_WRITES, perSecond: 1000 };
 const RECORDS_PER_FILL = 2000;
 /** More than the 10,240 entries that hashicorp/raft keeps after a snapshot, so that a new node needs the snapshot. */
 const LOG_ENTRIES_MIN = 12_000;
+/** Half of the default `snapshotIntervalCommands`, and so the average log after a snapshot. */
+const COMMANDS_SINCE_SNAPSHOT = 125_000;
 const SETTLE_MS = 1000;
 /** V8's young generation grows for a few seconds under the background load, whether or not a snapshot is taken. */
 const WARM_UP_MS = 4000;
@@ -104,6 +108,36 @@ export async function measureTransfer(cluster: Cluster, proxy: CountingProxy, st
   return bytes / snapshotBytes;
 }
 
+/** Creates the state, a snapshot of it on one follower, and a log after that. Returns that follower. */
+export async function prepareRestart(cluster: Cluster, stateBytes: number): Promise<Member<BenchNode>> {
+  const leader = await prepareState(cluster, stateBytes);
+  const follower = cluster.members.find((member) => member.process !== leader)!;
+  await takeSnapshot(follower.process, stateBytes);
+  await appendWrites(cluster, COMMANDS_SINCE_SNAPSHOT);
+  return follower;
+}
+
+/** Stops a follower during the background load. Returns the seconds from the start of its new process to a read. */
+export async function measureRestart(
+  cluster: Cluster,
+  follower: Member<BenchNode>,
+  stop: "close" | "kill",
+): Promise<number> {
+  const leader = await cluster.leader();
+  if (leader === follower.process) throw new Error("the follower to restart has become the leader");
+  await leader.call("startLoad", BACKGROUND_LOAD);
+  await sleep(SETTLE_MS);
+  if (stop === "close") await follower.process.call("close");
+  await follower.process.kill();
+  const startMs = performance.now();
+  await cluster.restart(follower);
+  const bytes = await follower.process.call("read", keyOf(0));
+  const seconds = (performance.now() - startMs) / 1000;
+  if (bytes !== BACKGROUND_LOAD.bytes) throw new Error(`the restarted node read a record of ${bytes} bytes`);
+  await stopLoad(leader);
+  return seconds;
+}
+
 /** Creates the state and a log on every node, and returns the leader. */
 async function prepareState(cluster: Cluster, stateBytes: number): Promise<BenchProcess> {
   const leader = await cluster.leader();
@@ -118,8 +152,8 @@ async function prepareState(cluster: Cluster, stateBytes: number): Promise<Bench
   return leader;
 }
 
-async function takeSnapshot(leader: BenchProcess, stateBytes: number): Promise<number> {
-  const bytes = await leader.call("snapshot");
+async function takeSnapshot(node: BenchProcess, stateBytes: number): Promise<number> {
+  const bytes = await node.call("snapshot");
   if (bytes < stateBytes) throw new Error(`the snapshot of a state of ${stateBytes} bytes has only ${bytes} bytes`);
   return bytes;
 }
@@ -132,7 +166,7 @@ async function untilRestored(cluster: Cluster, node: BenchProcess): Promise<void
   if (new Set(counts).size > 1) throw new Error(`the nodes have different numbers of records: ${counts.join(", ")}`);
 }
 
-export async function stopLoad(node: BenchProcess): Promise<LoadResult> {
+async function stopLoad(node: BenchProcess): Promise<LoadResult> {
   const result = await node.call("stopLoad");
   if (result.failures > 0) throw new Error(`${result.failures} calls failed; the node's log has the first error`);
   return result;

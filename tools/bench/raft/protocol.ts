@@ -1,6 +1,7 @@
 /** What the node programs of both systems implement: `chronik-node.ts` and `hashicorp/`. */
 import type { MemberOptions } from "../../raft-node/cluster.ts";
 
+export const KEY_BYTES = 8;
 export const SMALL_WRITES: Operation = { kind: "write", bytes: 128, keys: 10_000 };
 /** The size of one record of the large state, including its key. */
 export const RECORD_BYTES = 1000;
@@ -46,11 +47,16 @@ export interface LoadResult {
   readonly longestPauseMs: number;
 }
 
+export interface RecordRange {
+  readonly first: number;
+  readonly count: number;
+}
+
 export interface BenchNode {
   open(options: OpenOptions): Promise<void>;
   status(): Status;
   /** Submits one command from which every node generates `count` records, so that the state does not fill the log. */
-  fill(range: { readonly first: number; readonly count: number }): Promise<void>;
+  fill(range: RecordRange): Promise<void>;
   startLoad(load: Load): void;
   /** Waits for the calls in flight. */
   stopLoad(): Promise<LoadResult>;
@@ -58,4 +64,8 @@ export interface BenchNode {
   snapshot(): Promise<number>;
   add(member: { readonly id: number; readonly address: string }): Promise<void>;
   collectGarbage(): void;
+  /** Only Chronik: reads a key linearizably, and returns the size of its record, or 0. */
+  read(key: string): Promise<number>;
+  /** Only Chronik: closes the node and its state machine. */
+  close(): Promise<void>;
 }

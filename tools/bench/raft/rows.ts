@@ -9,8 +9,10 @@ import {
   BACKGROUND_LOAD,
   measureAdd,
   measureCallsPerSecond,
+  measureRestart,
   measureSnapshot,
   measureTransfer,
+  prepareRestart,
   type Workload,
 } from "./measurements.ts";
 import { SMALL_WRITES } from "./protocol.ts";
@@ -19,6 +21,7 @@ export interface Bench extends ClusterOptions {
   /** Chronik, then hashicorp/raft. */
   readonly systems: readonly [System, System];
   readonly stateBytes: number;
+  readonly sqliteBytes: number;
   readonly seconds: number;
   readonly rounds: number;
 }
@@ -93,6 +96,22 @@ export const GROUPS: Readonly<Record<string, (bench: Bench) => Promise<Row[]>>> 
       { label: "linearizable reads/s with 64 clients", ...SMALL_WRITES, kind: "read", clients: 64, ratioMin: 1 },
       { label: "linearizable reads/s with one client", ...SMALL_WRITES, kind: "read", clients: 1, ratioMin: 1 },
     ]),
+
+  restart(bench) {
+    const [chronik] = bench.systems;
+    return Cluster.run({ ...chronik, command: [...chronik.command, "--sqlite"] }, bench, async (cluster) => {
+      const follower = await prepareRestart(cluster, bench.sqliteBytes);
+      const stops = [{ name: "close" }, { name: "kill" }] as const;
+      const schedule = { rounds: bench.rounds, warmUps: 0, unit: "ms" };
+      const times = await takeTurns(
+        stops,
+        schedule,
+        async ({ name }) => 1000 * (await measureRestart(cluster, follower, name)),
+      );
+      const label = `restart with ${formatMegabytes(bench.sqliteBytes)} in SQLite after a`;
+      return stops.map(({ name }, at) => limitRow(`${label} ${name}`, [times[at]! / 1000], 1, formatSeconds));
+    });
+  },
 };
 
 interface Comparison extends Workload {
