@@ -2,6 +2,7 @@ import { closeSync, fdatasync, openSync, read, statSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { promisify } from "node:util";
 import { Bookkeeping } from "./bookkeeping.ts";
+import { createPrivateFile } from "./private-file.ts";
 import { QueryConnection } from "./query-connection.ts";
 import { Writer } from "./writer.ts";
 
@@ -30,6 +31,7 @@ export class DatabaseFile {
 
   constructor(path: string) {
     this.#path = path;
+    createPrivateFile(path);
     this.#db = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS, limits: { length: VALUE_BYTES_MAX, attach: 0 } });
     try {
       // A power failure may then lose the last transactions, which the node applies again, but corrupts nothing.

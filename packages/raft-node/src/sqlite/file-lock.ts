@@ -1,4 +1,5 @@
 import { DatabaseSync } from "node:sqlite";
+import { createPrivateFile } from "./private-file.ts";
 
 const SQLITE_BUSY = 5;
 
@@ -7,6 +8,7 @@ const SQLITE_BUSY = 5;
  * database next to it, so it survives the replacement of the file, and ends with the process.
  */
 export function lockDatabase(path: string): Disposable {
+  createPrivateFile(`${path}-lock`);
   const lock = new DatabaseSync(`${path}-lock`);
   try {
     lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");

@@ -6,6 +6,7 @@ import { basename, dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { promisify, types } from "node:util";
 import { Bookkeeping } from "./bookkeeping.ts";
+import { PRIVATE_FILE_MODE } from "./private-file.ts";
 
 const INFIX = "-restore-";
 const SUFFIX = /^[0-9a-f-]{36}(-wal|-shm|-journal)?$/;
@@ -25,9 +26,9 @@ export function removeReplacements(path: string): void {
   }
 }
 
-/** Writes the records of a snapshot durably, to a file with the given permissions. */
-export async function writeReplacement(path: string, records: AsyncIterable<unknown>, mode: number): Promise<void> {
-  await using file = await open(path, "wx", mode);
+/** Writes the records of a snapshot durably, to a new file. */
+export async function writeReplacement(path: string, records: AsyncIterable<unknown>): Promise<void> {
+  await using file = await open(path, "wx", PRIVATE_FILE_MODE);
   for await (const record of records) {
     if (!types.isUint8Array(record)) throw new Error("the snapshot was not written by SqliteMachine");
     await file.appendFile(record);

@@ -1,4 +1,4 @@
-import { createReadStream, existsSync, mkdirSync, realpathSync, statSync } from "node:fs";
+import { createReadStream, existsSync, mkdirSync, realpathSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { checkKeys, show } from "../checks.ts";
@@ -69,7 +69,7 @@ export class SqliteMachine<Command = SqlCommand, Result = SqlResult | SqlResult[
     this.#path = existsSync(path) ? realpathSync(path) : resolve(path);
     let lock: Disposable | undefined;
     try {
-      mkdirSync(dirname(this.#path), { recursive: true });
+      mkdirSync(dirname(this.#path), { recursive: true, mode: 0o700 });
       lock = lockDatabase(this.#path);
       removeReplacements(this.#path);
       this.#file = new DatabaseFile(this.#path);
@@ -147,7 +147,7 @@ export class SqliteMachine<Command = SqlCommand, Result = SqlResult | SqlResult[
   async restore(records: AsyncIterable<unknown>, { position }: RestoreContext): Promise<void> {
     const replacement = replacementPath(this.#path);
     try {
-      await writeReplacement(replacement, records, statSync(this.#path).mode);
+      await writeReplacement(replacement, records);
       await this.#requireNoLoss(replacement);
       const file = this.#open();
       stampReplacement(replacement, position);

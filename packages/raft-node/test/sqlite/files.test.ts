@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, readdirSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, copyFileSync, existsSync, readdirSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, test } from "vitest";
@@ -193,6 +193,18 @@ describe("the file", () => {
       expect(() => new SqliteMachine(path)).toThrow("another SqliteMachine has it open");
     }
     rig.restart();
+  });
+
+  test.skipIf(process.platform === "win32")("is private, like its companions and new directories", async () => {
+    const directory = join(temporaryDirectory(), "a", "b");
+    const rig = new Rig({}, join(directory, "app.db"));
+    const modeOf = (name: string): number => statSync(join(directory, name)).mode & 0o777;
+    rig.apply("CREATE TABLE t (a)");
+    expect([".", ".."].map(modeOf)).toEqual([0o700, 0o700]);
+    expect(readdirSync(directory).map(modeOf)).toEqual(Array(4).fill(0o600));
+    chmodSync(rig.path, 0o644);
+    await rig.restore(rig.pages());
+    expect(readdirSync(directory).map(modeOf)).toEqual(Array(4).fill(0o600));
   });
 
   test("must be a database", () => {
