@@ -114,6 +114,17 @@ describe("restore", () => {
     expect([countOf(rig), rig.machine.storedPosition()]).toEqual([1, null]);
   });
 
+  test("keeps a database whose stored position was cleared", async () => {
+    const rig = filled(2);
+    rig.machine.close();
+    writeDirectly("DROP TABLE _raft_position; DROP TABLE _raft_results", rig.path);
+    rig.restart();
+    expect([rig.machine.storedPosition(), rig.machine.storedResult(1)]).toEqual([null, undefined]);
+    await expect(rig.restore(filled(5).pages())).rejects.toThrow("has data that is not from this group");
+    await rig.restore(rig.pages());
+    expect([countOf(rig), rig.machine.storedPosition()]).toEqual([2, "restored"]);
+  });
+
   test("accepts a snapshot of that same database, also on a copy of it", async () => {
     const path = writeDirectly("PRAGMA page_size = 1024; CREATE TABLE t (a); INSERT INTO t VALUES (1)");
     copyFileSync(path, `${path}.copy`);
