@@ -132,7 +132,7 @@ test.each([
     .concat("time(x'6e6f77')", "date('now' || char(0))", "timediff('2020-01-01', 'now')")
     .concat("datetime(0, 'unixepoch', 'localtime')", "datetime('2020-01-01', 'utc')", "fts3_tokenizer('simple')")
     .map((expression) => `INSERT INTO t (a) VALUES (${expression})`),
-  "CREATE TABLE d (a, b DEFAULT CURRENT_TIMESTAMP); INSERT INTO d (a) VALUES (1)",
+  ...["CREATE TABLE d (a DEFAULT CURRENT_TIMESTAMP)", "CREATE TABLE d (a DEFAULT (random()))"],
   "CREATE TABLE d (a, b DEFAULT (unixepoch())); INSERT INTO d (a) VALUES (1)",
   "CREATE TRIGGER r AFTER INSERT ON t BEGIN SELECT random(); END; INSERT INTO t (a) VALUES (1)",
   "CREATE VIEW v AS SELECT date('now'); SELECT * FROM v",
@@ -154,6 +154,16 @@ test.each([
   expect(error).toMatchObject({ code: "SQLITE_AUTH", message: expect.not.stringMatching(/not authorized/) });
   expect(readdirSync(directory)).not.toContain("other.db");
   expect(rig.apply("INSERT INTO t (a) VALUES (1)").lastInsertRowid).toBe(1);
+});
+
+test.each([
+  ["CREATE TABLE d (a DEFAULT (unixepoch()))", "INSERT INTO d DEFAULT VALUES"],
+  ["CREATE TRIGGER r AFTER INSERT ON t BEGIN SELECT random(); END", "INSERT INTO t (a) VALUES (1)"],
+  ["CREATE VIEW v AS SELECT random()", "SELECT * FROM v"],
+])("%s is rejected only when a command uses it", (create, use) => {
+  const rig = withTable();
+  rig.apply(create);
+  expect(rig.fail(use)).toMatchObject({ code: "SQLITE_AUTH" });
 });
 
 test("the defaults of an existing database cannot read the clock", () => {
