@@ -1,8 +1,10 @@
 import { constants, type DatabaseSync } from "node:sqlite";
 import { type CommandRejection, isRejection } from "../errors.ts";
 import { RESERVED_NAME } from "./bookkeeping.ts";
+import { parentTables } from "./foreign-keys.ts";
 import { FORBIDDEN_FUNCTIONS, replaceFunctions } from "./functions.ts";
 import { asRejection, notAllowed, notDeterministic } from "./rejections.ts";
+import { Rerun, WITHOUT_FOREIGN_KEYS } from "./rerun.ts";
 import { isDataStatement, type ParsedStatement } from "./sql-text.ts";
 
 const TRANSACTION = "each command is one transaction; submit an array of statements instead";
@@ -16,8 +18,8 @@ const FORBIDDEN_VERBS: ReadonlyMap<string, string> = new Map([
 ]);
 /** The pragmas that describe the schema, and take the name of a table or an index. */
 export const SCHEMA_PRAGMA = /^(table_x?info|index_(list|x?info)|foreign_key_(list|check))$/i;
-/** The first is stored in the database, and the second ends with the transaction. */
-const SETTABLE_PRAGMA = /^(user_version|defer_foreign_keys)$/i;
+/** The first is stored in the database, the second ends with the transaction, and the third has no effect in one. */
+const SETTABLE_PRAGMA = /^(user_version|defer_foreign_keys|foreign_keys)$/i;
 /** The full-text and R*Tree modules read these while a statement runs. */
 const MODULE_PRAGMA = /^(data_version|page_size)$/i;
 /** Virtual tables that describe the file or the connection. */
@@ -27,9 +29,14 @@ const LOCAL_TABLE = /^(dbstat|sqlite_(dbpage|stmt|memstat))$/i;
 export class CommandGuard {
   /** The application's statement that is running. The machine's own statements are not restricted. */
   #statement: ParsedStatement | null = null;
-  #denial: CommandRejection | undefined;
+  #denial: CommandRejection | Rerun | undefined;
+  #hasForeignKeys = true;
+  /** The tables that the running statement cannot drop safely. The authorizer must not query the schema itself. */
+  #parents: ReadonlySet<string> | undefined;
+  readonly #db: DatabaseSync;
 
   constructor(db: DatabaseSync) {
+    this.#db = db;
     replaceFunctions(db);
     db.setAuthorizer((action, first, second, database) => {
       if (this.#statement === null) return constants.SQLITE_OK;
@@ -37,18 +44,22 @@ export class CommandGuard {
       // Page numbers differ between nodes, so they read as NULL. DROP needs them itself.
       const isPageNumber = action === constants.SQLITE_READ && first === "sqlite_master" && second === "rootpage";
       if (isPageNumber && verb !== "DROP") return constants.SQLITE_IGNORE;
-      const denial = findDenial(verb, action, first ?? "", second, database);
+      const denial = this.#needsForeignKeysOff(action, first ?? "", second)
+        ? new Rerun(WITHOUT_FOREIGN_KEYS)
+        : findDenial(verb, action, first ?? "", second, database);
       this.#denial ??= denial;
       return denial === undefined ? constants.SQLITE_OK : constants.SQLITE_DENY;
     });
   }
 
   /** Calls `run`, which prepares and runs the statement. */
-  check<Result>(statement: ParsedStatement, run: () => Result): Result {
+  check<Result>(statement: ParsedStatement, hasForeignKeys: boolean, run: () => Result): Result {
     const reason = FORBIDDEN_VERBS.get(statement.verb);
     if (reason !== undefined) throw notAllowed(`${statement.verb} is not allowed in a command: ${reason}`);
     // The authorizer is not asked about the target of a foreign key, or the new name of a table.
     if (!isDataStatement(statement) && RESERVED_NAME.test(statement.text)) throw reservedName();
+    this.#hasForeignKeys = hasForeignKeys;
+    this.#parents = statement.verb === "DROP" ? parentTables(this.#db) : undefined;
     this.#statement = statement;
     try {
       return run();
@@ -59,6 +70,14 @@ export class CommandGuard {
       this.#statement = null;
       this.#denial = undefined;
     }
+  }
+
+  #needsForeignKeysOff(action: number, name: string, value: string | null): boolean {
+    if (!this.#hasForeignKeys) return false;
+    if (action === constants.SQLITE_DROP_TABLE) return this.#parents?.has(name.toLowerCase()) ?? false;
+    return (
+      action === constants.SQLITE_PRAGMA && /^foreign_keys$/i.test(name) && !/^(on|yes|true|1)$/i.test(value ?? "1")
+    );
   }
 }
 

@@ -2,6 +2,7 @@ import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { isRejection } from "../errors.ts";
 import type { CommandGuard } from "./command-guard.ts";
 import { asRejection, invalidParameters, notAllowed } from "./rejections.ts";
+import { type Mode, WITHOUT_FOREIGN_KEYS } from "./rerun.ts";
 import { isDataStatement, type ParsedStatement } from "./sql-text.ts";
 import type { SqlParams, SqlResult, SqlRow, SqlTransaction } from "./sql-types.ts";
 import { bindingsOf, integerOf, rowOf } from "./sql-values.ts";
@@ -25,8 +26,10 @@ export class CommandTransaction implements SqlTransaction {
   failure: unknown;
   isFinished = false;
   readonly #connection: CommandConnection;
+  readonly #modes: readonly Mode[];
 
-  constructor(connection: CommandConnection) {
+  constructor(connection: CommandConnection, modes: readonly Mode[]) {
+    this.#modes = modes;
     this.#connection = connection;
   }
 
@@ -60,7 +63,7 @@ export class CommandTransaction implements SqlTransaction {
       this.mayHaveChangedSchema = true;
       statements.clear();
     }
-    const rows = guard.check(statement, () =>
+    const rows = guard.check(statement, !this.#modes.includes(WITHOUT_FOREIGN_KEYS), () =>
       statements.withPrepared(statement, (prepared) => prepared.all(...bindingsOf(statement, params))),
     );
     const { changes, lastInsertRowid } = counters.run();

@@ -25,6 +25,7 @@ export interface SqliteMachineOptions<Command = SqlCommand, Result = SqlResult |
   /**
    * Applies your own commands instead of SQL ones, each in a transaction. It must be synchronous and deterministic, and
    * keep all state in the database. A `CommandRejection` rolls the transaction back. Any other error stops the node.
+   * The machine may roll a call back and repeat it, so it must not modify `command`.
    */
   readonly apply?: ((db: SqlTransaction, command: Command, context: ApplyContext) => Result) | undefined;
 }

@@ -4,7 +4,9 @@ import { type ApplyContext, isThenable } from "../machine.ts";
 import { Bookkeeping } from "./bookkeeping.ts";
 import { CommandGuard } from "./command-guard.ts";
 import { type CommandConnection, CommandTransaction } from "./command-transaction.ts";
+import { checkForeignKeys } from "./foreign-keys.ts";
 import { asRejection } from "./rejections.ts";
+import { type Mode, Rerun, WITHOUT_FOREIGN_KEYS } from "./rerun.ts";
 import type { SqlTransaction } from "./sql-types.ts";
 import { StatementCache } from "./statement-cache.ts";
 
@@ -34,15 +36,19 @@ export class Writer {
     this.#firstDataVersion = this.#dataVersion.get()!.data_version;
   }
 
-  apply<Result>({ index, position, requestId }: ApplyContext, run: (db: SqlTransaction) => Result): Result {
-    const transaction = new CommandTransaction(this.#connection);
+  apply<Result>(context: ApplyContext, run: (db: SqlTransaction) => Result, modes: readonly Mode[] = []): Result {
+    const { index, position, requestId } = context;
+    const transaction = new CommandTransaction(this.#connection, modes);
     try {
       return this.#transact(position, () => {
         const result = runToEnd(transaction, run);
+        if (modes.includes(WITHOUT_FOREIGN_KEYS)) checkForeignKeys(this.#connection.db);
         if (requestId !== undefined) this.bookkeeping.keepResult(index, result);
         return result;
       });
     } catch (error) {
+      if (error instanceof Rerun)
+        return this.#inMode(error.mode, () => this.apply(context, run, [...modes, error.mode]));
       if (!isRejection(error)) throw error;
       this.#transact(position, () => requestId === undefined || this.bookkeeping.keepRejection(index, error));
       throw error;
@@ -64,6 +70,18 @@ export class Writer {
       `another connection has written to ${db.location()}, which only commands may change. Restart the node: it ` +
         "will discard that write, and rebuild the database from its snapshot and log",
     );
+  }
+
+  #inMode<Result>({ enter, leave }: Mode, work: () => Result): Result {
+    const { db, statements } = this.#connection;
+    // They may have been prepared for a schema that was rolled back.
+    statements.clear();
+    db.exec(enter);
+    try {
+      return work();
+    } finally {
+      db.exec(leave);
+    }
   }
 
   #transact<Result>(position: string, work: () => Result): Result {

@@ -138,7 +138,7 @@ test.each([
   "CREATE VIEW v AS SELECT date('now'); SELECT * FROM v",
   ...["CREATE TEMP TABLE x (a)", "CREATE TABLE temp.x (a)", "CREATE TEMP VIEW x AS SELECT 1"],
   ...["CREATE TRIGGER temp.x AFTER INSERT ON t BEGIN SELECT 1; END", "CREATE VIRTUAL TABLE temp.x USING fts5(a)"],
-  ...["PRAGMA foreign_keys = OFF", "PRAGMA writable_schema = ON", "PRAGMA page_size", "PRAGMA data_version"],
+  ...["PRAGMA cache_spill = OFF", "PRAGMA writable_schema = ON", "PRAGMA page_size", "PRAGMA data_version"],
   ...["SELECT * FROM pragma_page_count", "SELECT count(*) FROM Pragma_Data_Version", "SELECT count(*) FROM dbstat"],
   ...["CREATE VIRTUAL TABLE x USING dbstat", "ANALYZE", "EXPLAIN SELECT 1", "BEGIN", "COMMIT", "END", "ROLLBACK"],
   ...["ATTACH 'DIRECTORY/other.db' AS other", "VACUUM", "/**/ vacuum INTO 'DIRECTORY/other.db'"],
