@@ -1,8 +1,8 @@
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { isRejection } from "../errors.ts";
 import type { CommandGuard } from "./command-guard.ts";
-import { asRejection, invalidParameters, notAllowed } from "./rejections.ts";
-import { type Mode, WITHOUT_FOREIGN_KEYS } from "./rerun.ts";
+import { asRejection, invalidParameters, notAllowed, rowidsExhausted } from "./rejections.ts";
+import { IN_MEMORY, type Mode, Rerun, WITHOUT_FOREIGN_KEYS } from "./rerun.ts";
 import { isDataStatement, type ParsedStatement } from "./sql-text.ts";
 import type { SqlParams, SqlResult, SqlRow, SqlTransaction } from "./sql-types.ts";
 import { bindingsOf, integerOf, rowOf } from "./sql-values.ts";
@@ -10,6 +10,7 @@ import type { StatementCache } from "./statement-cache.ts";
 
 const WRITING_VERBS = new Set(["INSERT", "REPLACE", "UPDATE", "DELETE"]);
 const ROWID_MAX = 2n ** 63n - 1n;
+const SQLITE_FULL = 13;
 
 export interface CommandConnection {
   readonly db: DatabaseSync;
@@ -46,6 +47,10 @@ export class CommandTransaction implements SqlTransaction {
       for (const statement of parsed) result = this.#runStatement(statement, params);
       return result;
     } catch (cause) {
+      if ((cause as { errcode?: number }).errcode === SQLITE_FULL) {
+        this.failure = this.#modes.includes(IN_MEMORY) ? rowidsExhausted() : new Rerun(IN_MEMORY);
+        throw this.failure;
+      }
       const error = asRejection(cause);
       // After ON CONFLICT ROLLBACK, each further statement would be committed on its own.
       if (!isRejection(error) || !db.isTransaction) this.failure = error;

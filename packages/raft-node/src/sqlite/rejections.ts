@@ -51,3 +51,10 @@ export function invalidCommand(message: string): CommandRejection {
 export function invalidParameters(message: string): CommandRejection {
   return new CommandRejection(message, { code: "SQLITE_RANGE" });
 }
+
+export function rowidsExhausted(): CommandRejection {
+  return new CommandRejection(
+    "an AUTOINCREMENT table has reached the largest rowid, 2^63 - 1; lower its rowids and its value in sqlite_sequence",
+    { code: "SQLITE_FULL" },
+  );
+}

@@ -1,10 +1,10 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { DatabaseSync, StatementSync } from "node:sqlite";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { CommandRejection } from "../../src/index.ts";
 import type { SqlResult, SqlTransaction } from "../../src/sqlite/index.ts";
-import { Rig, temporaryDirectory } from "./rig.ts";
+import { fill, Rig, temporaryDirectory } from "./rig.ts";
 
 type Script = (db: SqlTransaction) => unknown;
 
@@ -250,7 +250,7 @@ describe("the apply option", () => {
     expect([rig.machine.query("SELECT * FROM t"), rig.machine.storedPosition()]).toEqual([[], "at 1"]);
   });
 
-  test.each([5, 7, 8, 11, 13, 14, 778])("cannot turn the local failure %i into a result or a rejection", (errcode) => {
+  test.each([5, 7, 8, 11, 14, 778])("cannot turn the local failure %i into a result or a rejection", (errcode) => {
     const rig = scripted();
     const failure = Object.assign(new Error("a local failure"), { errcode });
     const all = vi.spyOn(StatementSync.prototype, "all").mockImplementation(() => {
@@ -263,6 +263,57 @@ describe("the apply option", () => {
       throw new CommandRejection("invalid");
     };
     for (const script of [ignore, wrap]) expect(rig.fail(script)).toBe(failure);
+    expect(rig.machine.storedPosition()).toBe("at 1");
+  });
+});
+
+describe("SQLITE_FULL", () => {
+  const MAX = 2n ** 63n - 1n;
+  const COUNTER = "CREATE TABLE c (id INTEGER PRIMARY KEY AUTOINCREMENT); INSERT INTO c VALUES (NULL)";
+  const diskFull = Object.assign(new Error("database or disk is full"), { errcode: 13 });
+
+  test.each([
+    [`UPDATE c SET id = ${MAX}`, "(NULL)"],
+    [`UPDATE sqlite_sequence SET seq = ${MAX}`, "(NULL)"],
+    ["SELECT 1", `(${MAX}), (NULL)`],
+  ])("is a rejection after %s and an insert of %s", (setup, values) => {
+    const rig = new Rig();
+    rig.apply([COUNTER, setup]);
+    const error = rig.fail(`INSERT INTO c VALUES ${values}`);
+    expect(error).toBeInstanceOf(CommandRejection);
+    expect([(error as CommandRejection).code, rig.machine.storedPosition()]).toEqual(["SQLITE_FULL", "at 2"]);
+    const repair = "UPDATE c SET id = 1; UPDATE sqlite_sequence SET seq = 1; INSERT INTO c VALUES (NULL)";
+    expect(rig.apply(repair).lastInsertRowid).toBe(2);
+  });
+
+  test("is judged by an attempt that writes nothing before its commit", () => {
+    const rig = scripted();
+    const growth: number[] = [];
+    const logBytes = (): number => statSync(`${rig.path}-wal`).size;
+    const write: Script = (db) => {
+      const before = logBytes();
+      db.run(`CREATE TABLE IF NOT EXISTS big AS SELECT zeroblob(40000000); ${fill(1)}`);
+      growth.push(logBytes() - before);
+    };
+    const all = vi.spyOn(StatementSync.prototype, "all").mockThrowOnce(diskFull);
+    onTestFinished(() => all.mockRestore());
+    rig.apply(write);
+    rig.apply((db) => db.run("DROP TABLE big; DELETE FROM t"));
+    rig.restart();
+    rig.apply(write);
+    expect(growth.map((bytes) => bytes > 0)).toEqual([false, true]);
+  });
+
+  test("remains a failure if the disk is full", () => {
+    const rig = withTable();
+    const original = StatementSync.prototype.run;
+    vi.spyOn(StatementSync.prototype, "all").mockThrowOnce(diskFull);
+    vi.spyOn(StatementSync.prototype, "run").mockImplementation(function (this: StatementSync, ...values) {
+      if (this.sourceSQL === "COMMIT") throw diskFull;
+      return original.apply(this, values);
+    });
+    onTestFinished(() => void vi.restoreAllMocks());
+    expect(rig.fail("INSERT INTO t (a) VALUES (1)")).toBe(diskFull);
     expect(rig.machine.storedPosition()).toBe("at 1");
   });
 });
