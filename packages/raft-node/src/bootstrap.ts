@@ -7,7 +7,13 @@
  * which has the data, is down.
  */
 import { encodeConfiguration, encodeStoredSnapshot, NO_NODE, type StoredSnapshot } from "@chronik/raft-core";
-import { type Discovery, describeBootstrap, INTRODUCTION_INTERVAL_TICKS, type Introduction } from "./discovery.ts";
+import {
+  type Discovery,
+  describeBootstrap,
+  INTRODUCTION_INTERVAL_TICKS,
+  type InitialState,
+  type Introduction,
+} from "./discovery.ts";
 import { messageOf, RaftNodeError } from "./errors.ts";
 import type { Joiner } from "./joiner.ts";
 import { type NodeId, type Peer, recordedAddress } from "./members.ts";
@@ -25,7 +31,7 @@ export interface BootstrapOptions {
   readonly storage: Storage;
   readonly discovery: Discovery;
   readonly joiner: Joiner;
-  readonly initialBytes: () => number | null;
+  readonly initial: () => InitialState | null;
   readonly onReady: (voters: readonly Peer[]) => void;
   readonly onWarning: (warning: RaftNodeError) => void;
 }
@@ -54,7 +60,7 @@ export class Bootstrap {
     const self: Peer = { id: settings.id, storage: storage.storageId, address: settings.address };
     this.#isAsking = true;
     const voters = await Promise.all(
-      settings.bootstrap.map((voter) => (voter.id === self.id ? self : this.#ask(voter))),
+      settings.bootstrap.map((voter) => (voter.id === self.id ? (this.#ownProblem() ?? self) : this.#ask(voter))),
     );
     this.#isAsking = false;
     const problems = voters.filter((voter) => typeof voter === "string");
@@ -77,6 +83,16 @@ export class Bootstrap {
     onWarning(new RaftNodeError("peerProblem", message));
   }
 
+  #ownProblem(): string | null {
+    const { settings, initial, onWarning } = this.#options;
+    if (initial() === null) return "this node is reading its initial state";
+    if (!initial()!.isUsed) return null;
+    const problem = describeUsedState(settings.id);
+    // Until then, a member of the existing group may introduce itself.
+    if (this.#ticks > LISTEN_TICKS) onWarning(new RaftNodeError("stateLost", problem));
+    return problem;
+  }
+
   /** Returns the voter if it can be part of a new group, and otherwise the reason. */
   async #ask({ id, address }: { id: NodeId; address: string }): Promise<Peer | string> {
     const { settings, discovery, onWarning } = this.#options;
@@ -94,7 +110,8 @@ export class Bootstrap {
     else if (other.bootstrap !== "" && other.bootstrap !== own) {
       mistake = `bootstrap must be the same on all nodes, but it is ${own} here and ${other.bootstrap} on node ${id}`;
     }
-    const ownBytes = this.#options.initialBytes();
+    if (mistake === undefined && other.hasUsedState) return describeUsedState(id);
+    const ownBytes = this.#options.initial()?.bytes ?? null;
     if (mistake === undefined && other.bootstrap !== "" && settings.bootstrap[0]!.id === settings.id) {
       if (ownBytes === null || other.initialBytes === null) return "the initial states have not been compared yet";
       if (other.initialBytes > ownBytes) {
@@ -107,6 +124,13 @@ export class Bootstrap {
     onWarning(new RaftNodeError("peerProblem", mistake));
     return mistake;
   }
+}
+
+function describeUsedState(id: NodeId): string {
+  return (
+    `the state of node ${id} has belonged to a group, but its directory is empty. Check that the directory is mounted. ` +
+    "If the whole group is lost, choose the most recent state, clear its stored position, and delete the other states"
+  );
 }
 
 /** Writes the first snapshot of a group to an empty log. */

@@ -6,8 +6,8 @@ const CONTROL_ENTRY = 2;
 export type Control =
   /** Raises the state machine's version, and the group's level. See `versions.ts`. */
   | { readonly kind: "version"; readonly version: number }
-  /** Makes every node digest its state at this position. A node that waits for the result makes it urgent. */
-  | { readonly kind: "digest"; readonly isUrgent: boolean }
+  /** Makes every node digest its state at this position. A node that awaits its verdict names itself. */
+  | { readonly kind: "digest"; readonly urgentFor: number | null }
   /** The leader's time. See `OldRequests.limitTo`. */
   | { readonly kind: "time"; readonly timeMs: number }
   /** Records a member's metadata, and drops that of nodes which are not among `members`. */

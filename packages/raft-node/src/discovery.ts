@@ -34,6 +34,8 @@ export interface Introduction extends Peer {
   readonly bootstrap: string;
   /** On an initial voter: the size of the state with which it was opened, once that is known. */
   readonly initialBytes: number | null;
+  /** See `InitialState.isUsed`. */
+  readonly hasUsedState?: boolean;
   readonly members: readonly Member[];
   readonly membersIndex: number;
   readonly areMembersCommitted: boolean;
@@ -45,6 +47,13 @@ export interface Introduction extends Peer {
   readonly progress: number;
   /** Why the node cannot store the log or a snapshot, or null. */
   readonly diskProblem: string | null;
+}
+
+/** The state with which an initial voter was opened. */
+export interface InitialState {
+  readonly bytes: number;
+  /** Whether it is on disk and has a position, so that it has belonged to a group. */
+  readonly isUsed: boolean;
 }
 
 export interface Entrance {
@@ -60,7 +69,7 @@ export interface DiscoveryOptions {
   readonly replica: Replica;
   readonly progress: () => number;
   readonly diskProblem: () => string | null;
-  readonly initialBytes: () => number | null;
+  readonly initial: () => InitialState | null;
   /** Whether this node is creating a group, and so cannot join one. */
   readonly isBootstrapping: () => boolean;
   readonly onRemoved: (members: readonly Member[]) => void;
@@ -195,7 +204,7 @@ export class Discovery {
   }
 
   introduction(): Introduction {
-    const { settings, ports, loop, replica, progress, diskProblem, initialBytes, isBootstrapping } = this.#options;
+    const { settings, ports, loop, replica, progress, diskProblem, initial, isBootstrapping } = this.#options;
     const { lastIndex, configurationIndex, commit, applied, leader } = loop().status();
     const leaderAddress = leader === ports.storage.storageId ? settings.address : this.peerOf(leader)?.address;
     const isOpen = leaderAddress !== undefined && replica.isRestored && replica.state.level === 2;
@@ -219,7 +228,8 @@ export class Discovery {
       applied,
       progress: applied + progress(),
       diskProblem: diskProblem(),
-      initialBytes: initialBytes(),
+      initialBytes: initial()?.bytes ?? null,
+      hasUsedState: initial()?.isUsed === true,
     };
   }
 

@@ -45,7 +45,7 @@ export interface RestoreContext {
 export interface StateMachine<Command = any, Result = unknown, Item = any> {
   /**
    * The newest version of the commands and snapshots that this code supports, as an integer from 1. Raise it whenever
-   * they change. It takes effect once every member supports it. Default 1.
+   * they, their results or the records of `digest` change. It takes effect once every member supports it. Default 1.
    */
   readonly version?: number | undefined;
   /**

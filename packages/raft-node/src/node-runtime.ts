@@ -4,10 +4,11 @@ import { addsEntries, Backlog } from "./backlog.ts";
 import type { BatchHeader } from "./batch.ts";
 import { Bootstrap, writeFirstSnapshot } from "./bootstrap.ts";
 import { type CallOptions, Calls } from "./calls.ts";
-import { Comparison, type DigestRequest } from "./comparison/comparison.ts";
+import { Comparison } from "./comparison/comparison.ts";
 import { Divergence } from "./comparison/divergence.ts";
 import { StateDigests } from "./comparison/state-digests.ts";
-import { Discovery, type Introduction } from "./discovery.ts";
+import type { DigestRequest } from "./comparison/voters.ts";
+import { Discovery, type InitialState, type Introduction } from "./discovery.ts";
 import { RaftNodeError } from "./errors.ts";
 import { describeFailure, directoryDeleted, firstSnapshotFailure, rolledBack, storageFailure } from "./failures.ts";
 import type { GroupState } from "./group-state.ts";
@@ -37,8 +38,6 @@ import { WatchedLog } from "./watched-log.ts";
 
 /** Maximum memory of the log that is kept before a snapshot. Every snapshot writes it again. */
 const KEEP_BYTES = 8 * 1024 * 1024;
-/** Interval between comparisons with the other nodes. */
-const COMPARISON_TICKS = 3;
 
 type PeerRequest = Introduction | StepRequest | TransferRequest | DigestRequest;
 
@@ -60,7 +59,7 @@ export class NodeRuntime {
   readonly transfers: Transfers;
   readonly divergence: Divergence;
   readonly digests: StateDigests;
-  readonly #comparison: Comparison;
+  readonly comparison: Comparison;
   /** Replaced once, on the node that creates the group. */
   loop: MessageLoop;
   /** Why the node has stopped. */
@@ -80,7 +79,7 @@ export class NodeRuntime {
   #ticks = 0;
   /** The log entry that is being applied. */
   #entryIndex = 0;
-  #initialBytes: number | null = null;
+  #initial: InitialState | null = null;
   #creating: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
   #releasing: Promise<void> | null = null;
@@ -108,30 +107,30 @@ export class NodeRuntime {
     const openedAtIndex = storage.log.lastIndex();
     this.replica = new Replica({
       ...{ ...settings, storage, divergence },
-      onDigestEntry: (isUrgent) => {
-        if (this.#entryIndex > openedAtIndex) void this.#comparison.onDigestEntry(isUrgent);
+      onDigestEntry: (urgentFor) => {
+        if (this.#entryIndex > openedAtIndex) this.comparison.onDigestEntry(urgentFor);
       },
       beforeRestore: () => this.digests.cancel(),
       onBatch: (header, isAdmitted) => (isAdmitted ? this.submitter.listenerOf(header) : this.#checkSession(header)),
-      onRestored: () => {
+      onRestored: (isRebuilt) => {
         this.submitter.onRestored(this.replica.state.sessions.get(storage.storageId));
-        this.#comparison.onRestored();
+        this.comparison.onRestored(isRebuilt);
       },
       onGrowth: (before, after) => this.#schedule.onGrowth(before, after),
     });
-    this.reader = new Reader(loop, this.replica, () => divergence.isSuspected);
+    this.reader = new Reader(loop, this.replica, () => this.comparison.delaysCalls);
     this.discovery = new Discovery({
       ...{ settings, ports, loop, replica: this.replica, onWarning },
       progress: () => this.store.progress + this.replica.state.commands,
       diskProblem: () => diskProblemOf(this),
-      initialBytes: () => this.#initialBytes,
+      initial: () => this.#initial,
       isBootstrapping: () => this.#creating !== null,
       onRemoved: (members) => this.#onRemoved(members),
       onFailure: (error) => this.#fail(error),
     });
     const { calls, replica, reader, discovery } = this;
     const { files, session, storageId } = storage;
-    const isPaused = (): boolean => this.backlog.isFull || divergence.isSuspected;
+    const isPaused = (): boolean => this.backlog.isFull || this.comparison.delaysCalls;
     this.submitter = new Submitter({ ...settings, storage: storageId, session, calls, loop, isPaused });
     this.store = new FileSnapshotStore({
       files,
@@ -144,14 +143,18 @@ export class NodeRuntime {
     });
     const isSnapshotBusy = (): boolean => this.#schedule.isRequested || this.store.isBusy;
     this.digests = new StateDigests({ ...settings, replica, isSnapshotBusy, onWarning });
-    this.#comparison = new Comparison({
+    this.comparison = new Comparison({
       ...{ settings, ports, loop, replica, discovery, states: this.digests, divergence, onWarning },
-      hold: (query) => this.#hold(query),
+      onCompared: () => {
+        this.reader.flushSoon();
+        this.submitter.flushSoon();
+      },
+      onFailure: (cause) => this.#fail(storageFailure(cause, settings.id, storage.location)),
     });
     this.joiner = new Joiner({ settings, ports, discovery, onWarning, onFailure: (error) => this.#fail(error) });
     this.bootstrap = new Bootstrap({
       ...{ settings, storage, discovery, joiner: this.joiner, onWarning },
-      initialBytes: () => this.#initialBytes,
+      initial: () => this.#initial,
       onReady: (voters) => this.#create(voters),
     });
     this.membership = new Membership({ settings, ports, loop, calls, reader, discovery, replica });
@@ -256,30 +259,23 @@ export class NodeRuntime {
     });
     this.discovery.onConfiguration();
     this.loop.start();
-    if (!this.bootstrap.isPending || this.settings.bootstrap.length === 1) return;
+    if (!this.bootstrap.isPending) return;
     this.#measureInitialState().catch((cause: unknown) => this.#fail(firstSnapshotFailure(cause)));
   }
 
-  /** See `Introduction.initialBytes`. */
   async #measureInitialState(): Promise<void> {
-    const snapshot = await this.store.take();
-    await this.store.remove(snapshot);
-    this.#initialBytes = snapshot.sizeBytes;
+    const isUsed = (await this.replica.stored.readPosition()) !== "";
+    const snapshot = isUsed || this.settings.bootstrap.length === 1 ? null : await this.store.take();
+    if (snapshot !== null) await this.store.remove(snapshot);
+    this.#initial = { bytes: snapshot?.sizeBytes ?? 0, isUsed };
   }
 
   #respond(request: PeerRequest): unknown {
     if (request.kind === "introduction") return this.discovery.respond(request);
     if (request.kind === "membership") return this.membership.respond(request);
     if (request.kind === "transfer") return this.transfers.respond(request);
-    if (request.kind === "digests") return this.#comparison.respond(request);
+    if (request.kind === "digests") return this.comparison.voters.respond(request);
     throw new Error("the node does not know this request; upgrade @chronik/raft-node on it");
-  }
-
-  /** A read that fails, for example without a leader, is repeated by the next comparison. */
-  #hold<Result>(query: () => Promise<Result>): Promise<Result | null> {
-    const call = this.calls.begin<Result>({ timeoutMs: Number.POSITIVE_INFINITY });
-    this.reader.read(query, call);
-    return call.promise.catch(() => null);
   }
 
   #onDivergence(): void {
@@ -309,9 +305,7 @@ export class NodeRuntime {
     void this.bootstrap.tick();
     void this.joiner.tick();
     if (this.#ticks % ELECTION_TIMEOUT_TICKS === 0) void this.#versions.check();
-    if (this.#ticks % COMPARISON_TICKS === 0) {
-      this.#comparison.check().catch((cause) => this.#fail(storageFailure(cause, this.settings.id, storage.location)));
-    }
+    this.comparison.tick();
     this.#upkeep.tick();
     this.#reporter.tick();
   }
@@ -347,6 +341,7 @@ export class NodeRuntime {
       this.#leadership = { leader, term };
       if (leader !== NO_NODE) this.#counters.leaderChanges++;
       this.submitter.resend();
+      this.comparison.onLeader();
       this.reader.flushSoon();
     }
     // Until its state has every committed command, a new leader would repeat work that its predecessor has finished.

@@ -19,6 +19,7 @@ export interface NodeParts {
   readonly discovery: Discovery;
   readonly bootstrap: Bootstrap;
   readonly joiner: { readonly waitingFor: string };
+  readonly comparison: { readonly isUnverified: boolean };
   readonly divergence: { readonly problem: string | null };
   readonly submitter: { readonly pendingBytes: number; readonly isOverloaded: boolean };
   readonly store: { readonly bytesReceived: number; readonly spaceProblem: string | null };
@@ -97,8 +98,10 @@ export function problemOf(parts: NodeParts): string | null {
   if (parts.submitter.isOverloaded || parts.backlog.isFull) return "the state machine or the disk cannot keep up";
   if (leader === NO_NODE) return describeMissingLeader(parts);
   // The leader's messages arrive on its own connection, which can work although this node's does not.
-  if (leader === ports.storage.storageId || ports.network.isConnected(leader)) return null;
-  return "this node has no connection to the leader";
+  if (leader !== ports.storage.storageId && !ports.network.isConnected(leader)) {
+    return "this node has no connection to the leader";
+  }
+  return parts.comparison.isUnverified ? "this node has rebuilt its state, and is comparing it with the others" : null;
 }
 
 function describeMissingLeader(parts: NodeParts): string {

@@ -50,7 +50,9 @@ export class RaftNode<Command = any, Result = unknown> extends EventEmitter<Raft
    * Anything else, such as an instance of your own class, is a `TypeError`. At most 4 MiB when encoded.
    * @example
    * ```js
-   * const balance = await node.submit({ account: "a", deposit: 10 }, { requestId: crypto.randomUUIDv7() });
+   * import { randomUUIDv7 } from "node:crypto";
+   *
+   * const balance = await node.submit({ account: "a", deposit: 10 }, { requestId: randomUUIDv7() });
    * ```
    */
   submit(command: Command, options?: SubmitOptions): Promise<Result> {

@@ -48,11 +48,11 @@ export interface ReplicaOptions {
   /** Returns the listener if this process submitted the batch, and it is applied now. */
   readonly onBatch: (header: BatchHeader, isAdmitted: boolean) => BatchListener | undefined;
   /** Called at a `digest` entry, while the state machine is idle. */
-  readonly onDigestEntry: (isUrgent: boolean) => void;
+  readonly onDigestEntry: (urgentFor: number | null) => void;
   /** Resolves once nothing reads a captured state. */
   readonly beforeRestore: () => Promise<void>;
-  /** Called after a snapshot has replaced the sessions. */
-  readonly onRestored: () => void;
+  /** Called after a snapshot has replaced the sessions, and unless it is on disk already, the state. */
+  readonly onRestored: (isRebuilt: boolean) => void;
   /** Called for each entry, with the log's total growth before and after it, in snapshot intervals. */
   readonly onGrowth: (before: number, after: number) => void;
 }
@@ -202,7 +202,7 @@ export class Replica {
       this.#requireSupport(control.version, "the group has moved to");
       state.version = Math.max(state.version, control.version);
       state.level = 2;
-    } else if (control.kind === "digest") this.#options.onDigestEntry(control.isUrgent);
+    } else if (control.kind === "digest") this.#options.onDigestEntry(control.urgentFor);
     else if (control.kind === "time") state.oldRequests.limitTo(control.timeMs);
     else if (control.kind === "metadata") {
       const others = [...state.metadata].filter(([storage]) => control.members.includes(storage));
@@ -233,7 +233,7 @@ export class Replica {
     const last = Math.max(state.commands, this.stored.index);
     this.results.skipTo(last);
     this.history.skipTo(last);
-    onRestored();
+    onRestored(!isStored);
   }
 
   async #finish(run: Run, first: Promise<unknown>): Promise<void> {

@@ -47,21 +47,25 @@ export class StoredState {
   aheadOfLog(): RaftNodeError {
     const { location } = this.#storage;
     const problem = `the state machine has stored command ${this.index}, which the log in ${location} never had`;
-    const advice = "Create a new group from that state with an empty directory, or delete the state to accept its loss";
+    const advice = "Import that state into a new group, or delete it to accept its loss";
     return new RaftNodeError("stateLost", `${problem}, so the directory is an older copy. ${advice}`);
+  }
+
+  /** Returns the state machine's position, or the empty string. */
+  async readPosition(): Promise<string> {
+    try {
+      const position: unknown = (await this.#machine.storedPosition?.()) ?? "";
+      if (typeof position === "string") return position;
+      throw new TypeError(`it returned ${show(position)}, not a context's position`);
+    } catch (cause) {
+      throw new RaftNodeError("machineFailed", `storedPosition failed: ${messageOf(cause)}`, { cause });
+    }
   }
 
   async #load(): Promise<void> {
     const { restoreId, divergence } = this.#storage.notes;
     if (restoreId === undefined || divergence !== undefined) return;
-    let position: unknown;
-    try {
-      position = (await this.#machine.storedPosition?.()) ?? "";
-      if (typeof position !== "string") throw new TypeError(`it returned ${show(position)}, not a context's position`);
-    } catch (cause) {
-      throw new RaftNodeError("machineFailed", `storedPosition failed: ${messageOf(cause)}`, { cause });
-    }
-    const [, id, index] = /^(.+):(\d+)$/.exec(position) ?? [];
+    const [, id, index] = /^(.+):(\d+)$/.exec(await this.readPosition()) ?? [];
     if (id !== restoreId) return;
     this.#restoreId = restoreId;
     this.index = Number(index);

@@ -24,7 +24,8 @@ export interface SubmitOptions extends CallOptions {
   /**
    * Identifies the command across retries, on any node. If an earlier command had the same id, this one is not applied:
    * the call gets the earlier result, or rejects with `requestIdReused` if the commands differ. At most 256 characters.
-   * Prefer `crypto.randomUUIDv7()`, which protects a retry at any age. Other ids are forgotten after 2.4 million more.
+   * Prefer `randomUUIDv7()` of `node:crypto`, which protects a retry at any age. Other ids are forgotten after 2.4
+   * million more.
    */
   readonly requestId?: string | undefined;
 }
@@ -111,7 +112,7 @@ export class Submitter {
     const command = typeof encoded === "string" ? encoded : Buffer.from(encoded);
     this.#queue.push({ requestId, command, bytes, call, term });
     this.#queuedBytes += bytes;
-    this.#flushSoon();
+    this.flushSoon();
     return call.promise;
   }
 
@@ -121,7 +122,7 @@ export class Submitter {
     while (this.#batches[0]?.calls.every(({ isSettled }) => isSettled)) this.#shift();
     this.#unsentSequence = this.#floor();
     this.#ticksWithoutProgress = 0;
-    this.#flushSoon();
+    this.flushSoon();
   }
 
   tick(): void {
@@ -177,7 +178,7 @@ export class Submitter {
     this.#proposedBytes -= batch.data.length;
     this.#unsentSequence = Math.max(this.#unsentSequence, this.#floor());
     this.#ticksWithoutProgress = 0;
-    if (this.#queue.length > 0) this.#flushSoon();
+    if (this.#queue.length > 0) this.flushSoon();
     return batch;
   }
 
@@ -188,7 +189,7 @@ export class Submitter {
     this.#queuedBytes = this.#queue.reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
-  #flushSoon(): void {
+  flushSoon(): void {
     if (this.#isFlushDue) return;
     this.#isFlushDue = true;
     setImmediate(() => {

@@ -15,25 +15,36 @@ const PART_ELEMENTS_MAX = 5000;
 
 /** The elements that the current walk may still visit. */
 let budget = 0;
+/** If set, bytes do not count in the current walk, and this receives their checksums instead. */
+let onBytes: OnBytes;
+
+type OnBytes = ((checksum: number) => void) | undefined;
 
 /** Returns a 32-bit integer other than 0, which stands for an unknown digest. */
 export function digestOf(value: unknown): number {
   budget = Number.POSITIVE_INFINITY;
+  onBytes = undefined;
   return visit(value) || 1;
 }
 
 /** Like {@link digestOf}, but returns null for a large value. */
-export function digestOfSmall(value: unknown): number | null {
+export function digestOfSmall(value: unknown, separateBytes?: OnBytes): number | null {
+  let bytes = 0;
   budget = PART_ELEMENTS_MAX;
+  onBytes = separateBytes && ((checksum) => (bytes = (bytes + checksum) | 0));
   const digest = visit(value);
-  return budget < 0 ? null : digest;
+  if (budget < 0) return null;
+  if (bytes !== 0) separateBytes!(mix(digest, bytes));
+  return digest;
 }
 
 /** Yields the digests of the members of a large value, each with its path. Their order does not count. */
-export function* digestsOfParts(value: object, path = 0): Generator<number> {
+export function* digestsOfParts(value: object, separateBytes?: OnBytes, path = 0): Generator<number> {
   const add = (key: number, member: unknown): Iterable<number> => {
-    const digest = digestOfSmall(member);
-    return digest === null ? digestsOfParts(member as object, mix(path, key)) : [mix(mix(path, key), digest)];
+    const digest = digestOfSmall(member, separateBytes);
+    return digest === null
+      ? digestsOfParts(member as object, separateBytes, mix(path, key))
+      : [mix(mix(path, key), digest)];
   };
   if (Array.isArray(value)) for (const [at, element] of value.entries()) yield* add(at, element);
   else if (types.isMap(value) || types.isSet(value)) for (const element of value) yield* add(7, element);
@@ -45,7 +56,11 @@ function visit(value: unknown): number {
   if (typeof value === "string") return mix(1, ofText(value));
   if (typeof value === "number") return ofNumber(value);
   if (typeof value !== "object" || value === null) return mix(3, ofText(String(value ?? null)));
-  if (types.isUint8Array(value)) return mix(5, crc32(value));
+  if (types.isUint8Array(value)) {
+    if (onBytes === undefined) return mix(5, crc32(value));
+    onBytes(mix(5, crc32(value)));
+    return 5;
+  }
   if (types.isDate(value)) return mix(6, ofNumber(value.getTime()));
   let digest = 0;
   if (Array.isArray(value)) {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { RaftNodeError, StateMachine } from "../src/index.ts";
-import type { TestCluster } from "../src/testing/index.ts";
+import { TestCluster } from "../src/testing/test-cluster.ts";
 import { Journal, sleep, useSimulatedTime } from "./journal.ts";
 
 const { simulated, start } = useSimulatedTime();
@@ -178,7 +178,7 @@ test(
 );
 
 test(
-  "a restore that loses data is noticed without further commands, and fails a test cluster",
+  "a restore that loses data is noticed before the first call, and fails a test cluster",
   simulated(async () => {
     const machine = () =>
       journal({
@@ -191,8 +191,7 @@ test(
     await sleep(1000);
     await cluster.node(follower).snapshot();
     cluster.kill(follower);
-    cluster.start(follower);
-    await sleep(3000);
+    await expect(cluster.start(follower).read(() => "served")).rejects.toMatchObject({ code: "diverged" });
     await expect(cluster.close()).rejects.toMatchObject({ code: "diverged" });
     cluster.close = async () => {};
   }),
@@ -227,7 +226,10 @@ const HARMLESS: Record<string, [(id: number) => Journal, string[]]> = {
     (id) => journal({ snapshot: () => [{ savedAt: Math.floor(Date.now() / 1000) + id }] }),
     ["notComparable", "notComparable"],
   ],
-  "another layout of bytes": [(id) => journal({ snapshot: () => Buffer.of(id) }), ["notComparable", "notComparable"]],
+  "another layout of bytes": [
+    (id) => journal({ snapshot: () => [["key", Buffer.of(id)]] }),
+    ["notComparable", "notComparable"],
+  ],
   "local data that digest leaves out": [(id) => journal({ snapshot: () => [id], digest: () => ["same"] }), []],
 };
 
@@ -235,7 +237,7 @@ for (const [name, [machine, expected]] of Object.entries(HARMLESS)) {
   test(
     `${name} stops no node`,
     simulated(async () => {
-      const { cluster } = await start({ machine });
+      const cluster = new TestCluster({ machine });
       const warnings = watch(cluster);
       for (const command of ["a", "b", "c"]) {
         await cluster.node(1).submit(command);
@@ -243,6 +245,7 @@ for (const [name, [machine, expected]] of Object.entries(HARMLESS)) {
       }
       expect(warnings.map((warning) => warning.slice(2))).toEqual(expected);
       expect(await serving(cluster)).toEqual([1, 2, 3]);
+      await cluster.close();
     }),
   );
 }

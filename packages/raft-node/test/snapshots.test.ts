@@ -121,7 +121,8 @@ test(
     cluster.partition([follower]);
     for (let count = 0; count < 150; count++) await cluster.node(leader).submit(count);
     cluster.heal();
-    await cluster.settle();
+    cluster.node(follower).on("warning", () => {});
+    await expect(cluster.settle()).rejects.toMatchObject({ code: "diverged" });
     expect([cluster.machine(leader).entries.length, cluster.machine(follower).entries.length]).toEqual([151, 152]);
   }),
 );
@@ -182,7 +183,6 @@ test(
 
 test.each([
   ["a snapshot that omits the state", { snapshot: () => [] }, []],
-  ["a restore that keeps the state", { restore: keepingRestore }, ["a", "a"]],
   ["nothing if they are correct", {}, ["a"]],
 ])("a restart after one command exposes %s", (_, methods, expected) =>
   simulated(async () => {
@@ -196,6 +196,18 @@ test.each([
       await expect(cluster.node(leader).submit("rejected")).rejects.toThrow("not allowed");
     }
   })(),
+);
+
+test(
+  "a restart after one command exposes a restore that keeps the state",
+  simulated(async () => {
+    const { cluster } = await start({ machine: () => Object.assign(new Journal(), { restore: keepingRestore }) });
+    await cluster.node(1).submit("a");
+    cluster.kill(1);
+    cluster.start(1).on("warning", () => {});
+    await expect(cluster.settle()).rejects.toMatchObject({ code: "diverged" });
+    expect(cluster.machine(1).entries).toEqual(["a", "a"]);
+  }),
 );
 
 async function keepingRestore(this: Journal, records: AsyncIterable<unknown>): Promise<void> {

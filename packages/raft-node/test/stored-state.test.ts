@@ -116,3 +116,25 @@ test(
     await expect(restarted).rejects.toMatchObject({ cause: { code: "stateLost" } });
   }),
 );
+
+test(
+  "states that have belonged to a group do not create another one from empty directories",
+  simulated(async () => {
+    const { cluster, disks } = await startSums();
+    await cluster.node(1).submit(1);
+    await cluster.settle();
+    const warnings: string[] = [];
+    const startEmpty = () => {
+      for (const id of [1, 2, 3]) cluster.kill(id, { loseDisk: true });
+      for (const id of [1, 2, 3]) cluster.start(id).on("warning", ({ code }) => warnings.push(code));
+    };
+    disks.delete(1);
+    startEmpty();
+    await expect(cluster.node(1).submit(10)).rejects.toThrow("the state of node 2 has belonged to a group");
+    expect(warnings).toEqual(["stateLost", "stateLost"]);
+    disks.set(1, { sum: 1, results: {} }).delete(2);
+    disks.delete(3);
+    startEmpty();
+    expect(await cluster.node(3).submit(10)).toBe(11);
+  }),
+);

@@ -35,8 +35,8 @@ export class Divergence {
     if (this.isSuspected) return `this node has to compare its state again, because ${this.finding}`;
     return (
       `this node serves no calls, because ${this.finding}. Make apply deterministic, restore all of the state in ` +
-      "restore, and raise the machine's version when its behavior changes. Then restart the node. If it still " +
-      `differs, ${replacementAdvice(this.#id)}`
+      "restore, and keep the old behavior until a new version is in effect. If the snapshots of equal states can " +
+      `differ, add a digest method. Then restart the node. If it still differs, ${replacementAdvice(this.#id)}`
     );
   }
 

@@ -1,4 +1,3 @@
-import { types } from "node:util";
 import { messageOf, RaftNodeError } from "../errors.ts";
 import { captureState, type StateMachine } from "../machine.ts";
 import type { Replica } from "../replica.ts";
@@ -25,7 +24,7 @@ export interface StateDigest {
   /** Only digests of the same method and version can be compared. */
   readonly format: string;
   readonly values: number;
-  /** Of the records of `snapshot` that are bytes. They may be a file, whose layout differs for equal contents. */
+  /** Of the bytes in the records of `snapshot`. They may be a file or a serialization that differs for equal contents. */
   readonly bytes: number;
 }
 
@@ -141,13 +140,14 @@ type Sums = Pick<StateDigest, "values" | "bytes">;
 async function sumRecords(state: unknown, separatesBytes: boolean, mustStop: () => boolean): Promise<Sums | null> {
   const sums = { values: 0, bytes: 0 };
   let turnEndMs = performance.now() + TURN_MS;
+  const addBytes = separatesBytes ? (digest: number): number => (sums.bytes = (sums.bytes + digest) | 0) : undefined;
   const stopsAfterTurn = async (): Promise<boolean> => {
     await new Promise((resolve) => setImmediate(resolve));
     turnEndMs = performance.now() + TURN_MS;
     return mustStop();
   };
   const addParts = async (record: object): Promise<boolean> => {
-    for (const digest of digestsOfParts(record)) {
+    for (const digest of digestsOfParts(record, addBytes)) {
       sums.values = (sums.values + digest) | 0;
       if (performance.now() >= turnEndMs && (await stopsAfterTurn())) return true;
     }
@@ -155,10 +155,10 @@ async function sumRecords(state: unknown, separatesBytes: boolean, mustStop: () 
   };
   /** Returns a promise if it has to wait, which resolves to whether to stop. */
   const add = (record: unknown): Promise<boolean> | undefined => {
-    const digest = digestOfSmall(record);
+    const digest = digestOfSmall(record, addBytes);
     if (digest === null) return addParts(record as object);
-    if (separatesBytes && types.isUint8Array(record)) sums.bytes = (sums.bytes + digest) | 0;
-    else sums.values = (sums.values + digest) | 0;
+    // A stream of bytes may be cut into any number of records.
+    if (!separatesBytes || !ArrayBuffer.isView(record)) sums.values = (sums.values + digest) | 0;
     return performance.now() >= turnEndMs ? stopsAfterTurn() : undefined;
   };
   const records = iterableOf(state);
