@@ -47,15 +47,16 @@ export class StateComparison {
   /** When this node first and last asked for the verdict that it awaits. */
   #asked: { readonly firstMs: number; readonly lastMs: number } | null = null;
   #isComparable = true;
+  #isConfirming = false;
 
   constructor(options: StateComparisonOptions) {
     this.#options = options;
   }
 
-  /** Whether calls have to wait for the verdict on a rebuilt state. That of a large state would take too long. */
+  /** Whether calls have to wait for a verdict. They do not wait for all of the digest of a large rebuilt state. */
   get delaysCalls(): boolean {
     const waitedMs = performance.now() - (this.#asked?.firstMs ?? Number.POSITIVE_INFINITY);
-    return this.isRebuilt && waitedMs < CALLS_WAIT * this.#options.settings.electionTimeoutMs;
+    return this.#isConfirming || (this.isRebuilt && waitedMs < CALLS_WAIT * this.#options.settings.electionTimeoutMs);
   }
 
   onRestored(isRebuilt: boolean): void {
@@ -147,7 +148,9 @@ export class StateComparison {
   /** Finds out whether the state differs, or merely each of its snapshots. Returns false if that is not known yet. */
   async #confirm(candidate: StateDigest): Promise<boolean> {
     const { divergence, states, onWarning } = this.#options;
+    this.#isConfirming = true;
     const isRepeatable = divergence.problem !== null || (await this.#whileHeld(() => states.isRepeatable()));
+    this.#isConfirming = false;
     if (isRepeatable === null || candidate !== this.candidate) return false;
     if (isRepeatable) divergence.foundInState(candidate.index, this.#agreedIndex);
     else {
