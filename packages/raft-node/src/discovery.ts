@@ -25,6 +25,8 @@ export interface Introduction extends Peer {
   readonly session: number;
   /** The version of its state machine. Release 0.1 omits it, and has version 1. */
   readonly version?: number;
+  /** The level of its group, as far as it knows. Release 0.1 omits it, and has level 1. */
+  readonly level?: 1 | 2;
   /** What a node needs in order to join, once this one knows it. */
   readonly entrance?: Entrance | null;
   readonly group: number;
@@ -215,6 +217,7 @@ export class Discovery {
       address: settings.address,
       session: ports.storage.session,
       version: settings.version,
+      level: replica.state.level,
       isReadReplica: settings.isReadReplica,
       entrance: isOpen ? { leaderAddress, version: replica.state.version } : null,
       group: ports.storage.group.id,

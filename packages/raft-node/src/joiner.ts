@@ -91,6 +91,10 @@ export class Joiner {
     }
     const [best] = members.filter(({ entrance }) => entrance).sort((one, other) => other.lastIndex - one.lastIndex);
     if (best !== undefined) return best;
+    if (members.some(({ level }) => level !== 2)) {
+      this.waitingFor = "upgrade @chronik/raft-node on every member before a node joins through seeds, or call add";
+      return null;
+    }
     const errors = responses.flatMap((response) =>
       response.status === "rejected" ? [messageOf(response.reason)] : [],
     );

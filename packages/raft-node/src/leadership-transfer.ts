@@ -88,8 +88,11 @@ export class Transfers {
   async #ask(leader: number, address: string, id: NodeId | null): Promise<string | null> {
     const { storage, network } = this.#options.ports;
     const request: TransferRequest = { kind: "transfer", group: storage.group.id, id };
-    const response = leader === storage.storageId ? this.respond(request) : await network.ask(address, request);
-    return (response as TransferResponse).problem;
+    if (leader === storage.storageId) return this.respond(request).problem;
+    // Release 0.1 would take the request for a change of members.
+    const { version } = await this.#options.discovery.introduce(address);
+    if (version === undefined) return "upgrade @chronik/raft-node on the leader before you transfer the leadership";
+    return ((await network.ask(address, request)) as TransferResponse).problem;
   }
 
   /** Resolves to 0 if the call has ended. A leader that is cut off would otherwise count as the target. */

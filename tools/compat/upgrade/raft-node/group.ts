@@ -15,6 +15,7 @@ export class Group extends RaftCluster<ReleaseNode> {
   /** By node id. A node keeps its code until `install` changes it. */
   readonly #codes = new Map<number, Code>();
   #codeOfNewNodes: Code = "old";
+  #seeds: readonly string[] | undefined;
 
   constructor(trial: Trial) {
     mkdirSync(trial.directory);
@@ -22,8 +23,8 @@ export class Group extends RaftCluster<ReleaseNode> {
       command: [process.execPath, join(import.meta.dirname, "node.ts")],
       open: (node, options) => {
         const code = this.#codes.getOrInsert(options.id, this.#codeOfNewNodes);
-        const metadata = code === "current" && { metadata: { code } };
-        return node.call("open", { ...options, ...metadata, build: trial[code].directory });
+        const added = code === "current" && { metadata: { code }, seeds: this.#seeds };
+        return node.call("open", { ...options, ...added, build: trial[code].directory });
       },
       directory: trial.directory,
       signal: trial.signal,
@@ -45,9 +46,12 @@ export class Group extends RaftCluster<ReleaseNode> {
     return this.restart(member);
   }
 
-  startNewNodeWith(code: Code): Promise<Member> {
+  startNewNodeWith(code: Code, seeds?: readonly string[]): Promise<Member> {
     this.#codeOfNewNodes = code;
-    return this.startNewNode();
+    this.#seeds = seeds;
+    return this.startNewNode().finally(() => {
+      this.#seeds = undefined;
+    });
   }
 
   /** Repeats an idempotent call while it fails in a way that an election or a restart explains. */

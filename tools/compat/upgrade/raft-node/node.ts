@@ -8,6 +8,7 @@ interface OpenOptions extends MemberOptions {
   /** The directory of the build. */
   readonly build: string;
   readonly metadata?: RaftNodePackage.Metadata;
+  readonly seeds?: readonly string[] | undefined;
 }
 
 const FATAL_WARNINGS: readonly RaftNodePackage.RaftNodeErrorCode[] = ["diverged", "notComparable"];
@@ -44,6 +45,7 @@ const methods = {
   add: ({ id, address }: MemberOptions) => node.add(id, address),
   replace: (id: number) => node.replace(id),
   remove: (id: number) => node.remove(id),
+  transferLeadership: () => node.transferLeadership(),
   close: () => node.close(),
 };
 

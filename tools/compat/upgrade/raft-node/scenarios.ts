@@ -33,6 +33,7 @@ export function upgradeRaftGroup(trial: Trial, leading: Code): Promise<void> {
     };
     return journal.writeDuring(async () => {
       await during("upgrading the first node", async () => restart(await nextOld(), "current", "closed"));
+      if (leading === "old") await during("using newer features", () => requireAdviceToUpgrade(group));
       await during("changing the members", () =>
         until("a change of members without an election", group.signal, () => changeMembers(group, journal, leading)),
       );
@@ -75,6 +76,23 @@ async function withOldGroup(trial: Trial, upgrade: (group: Group, journal: Journ
     // The exit of a node explains the errors that follow it.
     throw group.signal.aborted ? group.signal.reason : error;
   }
+}
+
+/** The features that need the current code on other nodes must name that as the reason why they do not work. */
+async function requireAdviceToUpgrade(group: Group): Promise<void> {
+  const advice = "upgrade @chronik/raft-node on";
+  const upgraded = group.members.find((member) => group.codeOf(member) === "current")!;
+  await until("transferLeadership to ask for an upgrade", group.signal, async () => {
+    await group.elect("old");
+    // After an election, the call may succeed or fail for another reason.
+    const outcome = await upgraded.process.call("transferLeadership").then(String, (error: Error) => error.message);
+    return outcome.includes(advice);
+  });
+  const joining = await group.startNewNodeWith("current", [upgraded.options.address]);
+  await until("a node with seeds to ask for an upgrade", group.signal, async () =>
+    (await joining.process.call("status")).problem?.includes(advice),
+  );
+  await group.discard(joining);
 }
 
 /**
