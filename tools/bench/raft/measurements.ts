@@ -14,6 +14,7 @@ const RECORDS_PER_FILL = 2000;
 const LOG_ENTRIES_MIN = 12_000;
 /** Half of the default `snapshotIntervalCommands`, and so the average log after a snapshot. */
 const COMMANDS_SINCE_SNAPSHOT = 125_000;
+const GROWTH_POLL_MS = 20;
 const SETTLE_MS = 1000;
 /** V8's young generation grows for a few seconds under the background load, whether or not a snapshot is taken. */
 const WARM_UP_MS = 4000;
@@ -42,9 +43,14 @@ export async function appendWrites(cluster: Cluster, count: number): Promise<voi
   const leader = await cluster.leader();
   const { appliedIndex } = await leader.call("status");
   await leader.call("startLoad", { ...SMALL_WRITES, clients: 256 });
-  await until("the log to grow", cluster.signal, async () => {
-    return (await leader.call("status")).appliedIndex >= appliedIndex + count;
-  });
+  // In steps, so that the wait times out on a stall, and not on a slow machine.
+  for (let grown = 0; grown < count;) {
+    grown = await until("the log to grow", cluster.signal, async () => {
+      const appended = (await leader.call("status")).appliedIndex - appliedIndex;
+      return appended > grown && appended;
+    });
+    await sleep(GROWTH_POLL_MS);
+  }
   await stopLoad(leader);
   await until("the followers to catch up", cluster.signal, async () => {
     return new Set((await cluster.statuses()).map((status) => status.appliedIndex)).size === 1;
