@@ -28,6 +28,17 @@ test("records stay intact when the buffers that they were read into are reused",
   expect(read.map((record, at) => records[at]!.equals(record as Buffer))).toEqual(records.map(() => true));
 });
 
+test("calls of next do not touch a recycled buffer, while the next one loads or after the end", async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), "snapshot-file-"));
+  const files = new SnapshotDirectory(directory.path);
+  // Each record fills one read, with its prefix.
+  const snapshot = await write(files, [Buffer.alloc(MIB - 4, 1), Buffer.alloc(MIB - 4, 2)]);
+  const iterator = readRecords(snapshot.sizeBytes, readContent.bind(null, files, snapshot));
+  const firstByte = async (): Promise<unknown> => ((await iterator.next()).value as Buffer | undefined)?.[0];
+  expect(await Promise.all([firstByte(), firstByte(), firstByte()])).toEqual([1, 2, undefined]);
+  expect(await iterator.next()).toEqual({ done: true, value: undefined });
+});
+
 test("concurrent calls of next get the records in order, and a record that is cut off fails", async () => {
   const { files } = new MemoryDisk(1).open();
   const records = [1, 2, 3].map((value) => Buffer.alloc(MIB / 2, value));

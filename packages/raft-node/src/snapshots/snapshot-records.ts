@@ -5,18 +5,22 @@ import { awaitedLater } from "./awaited-later.ts";
 import { recycleReadBuffer } from "./read-buffers.ts";
 import { BLOCK_BYTES, RUN_BLOCKS } from "./snapshot-file.ts";
 
+const NO_BYTES: Buffer = Buffer.alloc(0);
+
 type ReadRange = (offset: number, sizeBytes: number) => Promise<Buffer>;
 
 /** Decodes the records of a snapshot, whose content `read` returns. It takes ownership of those buffers. */
 export function readRecords(totalBytes: number, read: ReadRange): AsyncIterableIterator<unknown> {
   const groups = readGroups(totalBytes, read);
-  let group: Buffer = Buffer.alloc(0);
+  let group = NO_BYTES;
   let position = 0;
   let loading: Promise<boolean> | null = null;
   const load = async (): Promise<boolean> => {
+    // Requesting the next group can recycle this one, which changes its length.
+    [group, position] = [NO_BYTES, 0];
     const { done, value } = await groups.next();
     if (done) return false;
-    [group, position, loading] = [value, 0, null];
+    [group, loading] = [value, null];
     return true;
   };
   // Not a generator, which costs several promises per record.
