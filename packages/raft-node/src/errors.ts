@@ -8,7 +8,7 @@ import { show } from "./checks.ts";
  * - `overloaded`: too many calls or bytes are pending on this node, or its state machine cannot keep up
  * - `closed`: the node was closed, was removed or has failed
  * - `notLeader`: the command belongs to a `whileLeader` work whose leadership has ended
- * - `resultUnavailable`: the command was applied, but its result was not kept
+ * - `resultUnavailable`: the command's result was not kept; `outcome` says whether it is known to have been applied
  * - `requestIdReused`: another command has had the same `requestId`
  * - `requestExpired`: the `requestId` is too old to tell whether its command was applied, so it was not applied now
  * - `diverged`: this node's state or results differ from those of the others, so it serves no calls; also a warning

@@ -4,6 +4,7 @@
  */
 import { RaftNodeError } from "./errors.ts";
 import type { Metadata } from "./members.ts";
+import { summaryOf } from "./requests/earlier-outcome.ts";
 import { OldRequests, type OldRequestsHeader } from "./requests/old-requests.ts";
 import { type KeptRequest, RecentRequests } from "./requests/recent-requests.ts";
 import { type Session, Sessions } from "./sessions.ts";
@@ -74,7 +75,7 @@ export class GroupState {
 
   remember(request: KeptRequest): void {
     const oldest = this.recentRequests.add(request);
-    if (oldest !== undefined && this.level === 2) this.oldRequests.add(oldest[0], oldest[2]);
+    if (oldest !== undefined && this.level === 2) this.oldRequests.add(oldest[0], summaryOf(oldest));
   }
 
   /** @param ofRecords The version of the state machine's records. */

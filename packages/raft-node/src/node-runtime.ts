@@ -77,8 +77,9 @@ export class NodeRuntime {
   /** As of the last `leader` event. */
   #announced = this.#leadership;
   #ticks = 0;
-  /** The log entry that is being applied. */
-  #entryIndex = 0;
+  /** The end of the log at the start, and whether the entry that is being applied was in it. */
+  readonly #openedAt: { readonly index: number; readonly term: number };
+  #isRepeating = false;
   #initial: InitialState | null = null;
   #creating: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
@@ -103,12 +104,13 @@ export class NodeRuntime {
     this.calls = new Calls(settings.timeoutMs);
     this.divergence = new Divergence(settings.id, storage, () => this.#onDivergence());
     const { divergence } = this;
-    // The other nodes no longer have the digests of the entries that this one repeats.
-    const openedAtIndex = storage.log.lastIndex();
+    const index = storage.log.lastIndex();
+    this.#openedAt = { index, term: storage.log.term(index) ?? 0 };
     this.replica = new Replica({
       ...{ ...settings, storage, divergence },
       onDigestEntry: (urgentFor) => {
-        if (this.#entryIndex > openedAtIndex) this.comparison.onDigestEntry(urgentFor);
+        // The other nodes no longer have the digests of the entries that this one repeats.
+        if (!this.#isRepeating) this.comparison.onDigestEntry(urgentFor);
       },
       beforeRestore: () => this.digests.cancel(),
       onBatch: (header, isAdmitted) => (isAdmitted ? this.submitter.listenerOf(header) : this.#checkSession(header)),
@@ -232,8 +234,8 @@ export class NodeRuntime {
       log: this.log,
       network,
       stateMachine: {
-        apply: ({ index, data }) => {
-          this.#entryIndex = index;
+        apply: ({ index, term, data }) => {
+          this.#isRepeating = index <= this.#openedAt.index && term <= this.#openedAt.term;
           return this.replica.apply(data);
         },
       },

@@ -10,7 +10,7 @@ import { captureState, isThenable, type StateMachine } from "./machine.ts";
 import { restoreMachine } from "./machine-restore.ts";
 import type { Storage } from "./ports.ts";
 import { earlierOutcome } from "./requests/earlier-outcome.ts";
-import { type KeptBatch, type KeptResult, keepResult } from "./sessions.ts";
+import { type KeptBatch, type KeptResult, keepResult, UNKNOWN } from "./sessions.ts";
 import { StoredState } from "./stored-state.ts";
 import { digestOf } from "./value-digest.ts";
 import { decodeValue, encodeSmallValue } from "./values.ts";
@@ -317,8 +317,8 @@ export class Replica {
     const position = run.results.length;
     const bytesMax = run.commands[position]!.requestId === "" ? RESULT_BYTES_MAX : REQUEST_RESULT_BYTES_MAX;
     const isUnknown = result === undefined && this.state.commands <= this.stored.index;
-    const kept = isUnknown ? null : encodeSmallValue(result, bytesMax);
-    this.#keep(run, kept, kept === null ? 0 : digestOf(result));
+    const kept = isUnknown ? UNKNOWN : encodeSmallValue(result, bytesMax);
+    this.#keep(run, kept, kept === null || isUnknown ? 0 : digestOf(result));
     run.listener?.resolve(position, result);
   }
 

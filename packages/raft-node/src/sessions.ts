@@ -11,8 +11,22 @@ export type KeptResult = Encoded | KeptRejection | null;
 export interface KeptRejection {
   readonly message: string;
   readonly code?: string | number | undefined;
-  /** Set if the node rejected the command for its request id, and did not call `apply`. */
-  readonly failure?: "requestIdReused" | "requestExpired";
+  /** Set if the error is the node's, and not that of `apply`. */
+  readonly failure?: "requestIdReused" | "requestExpired" | "resultUnavailable";
+}
+
+/** Stands for a rejection that is no longer kept. */
+export const REJECTED: KeptRejection = { message: "the command was rejected, and the reason is no longer kept" };
+/** Stands for the outcome of a command that a state machine on disk had already stored. */
+export const UNKNOWN: KeptRejection = {
+  failure: "resultUnavailable",
+  message: "the command was applied or rejected before this node restarted; retry on another node to learn which",
+};
+
+/** Returns what remains of a result that is not kept: whether the command had an effect. */
+export function withoutDetails(result: KeptResult): KeptRejection | null {
+  if (typeof result !== "object" || result === null || !("message" in result)) return null;
+  return result.failure === undefined ? REJECTED : result;
 }
 
 /** The progress of one node's current process. */
@@ -40,7 +54,7 @@ const SESSION_BYTES_MAX = 1024 * 1024;
 export function keepResult(batch: KeptBatch, result: KeptResult): void {
   const bytes = batch.bytes + sizeOf(result);
   if (bytes <= batch.bytesMax) batch.bytes = bytes;
-  batch.results.push(bytes <= batch.bytesMax ? result : null);
+  batch.results.push(bytes <= batch.bytesMax ? result : withoutDetails(result));
 }
 
 export class Sessions {

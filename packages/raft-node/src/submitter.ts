@@ -24,8 +24,8 @@ export interface SubmitOptions extends CallOptions {
   /**
    * Identifies the command across retries, on any node. If an earlier command had the same id, this one is not applied:
    * the call gets the earlier result, or rejects with `requestIdReused` if the commands differ. At most 256 characters.
-   * Prefer `randomUUIDv7()` of `node:crypto`, which protects a retry at any age. Other ids are forgotten after 2.4
-   * million more.
+   * Prefer `randomUUIDv7()` of `node:crypto`, which protects a retry at any age if the clocks are right. Other ids are
+   * forgotten after 2.4 million more.
    */
   readonly requestId?: string | undefined;
 }
@@ -271,7 +271,7 @@ function settleFrom(call: Call, result: KeptResult): void {
     call.fail("resultUnavailable", "the command was applied, but its result is too old, too large or not encodable");
   } else if (typeof result === "object" && "message" in result) {
     const { message, code, failure } = result;
-    const outcome = failure === "requestExpired" ? "unknown" : "notApplied";
+    const outcome = failure === "requestIdReused" ? "notApplied" : "unknown";
     call.reject(failure ? new RaftNodeError(failure, message, { outcome }) : new CommandRejection(message, { code }));
   } else call.resolve(decodeValue(result));
 }

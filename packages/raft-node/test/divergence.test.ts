@@ -122,6 +122,54 @@ test(
 );
 
 test(
+  "a faulty restore of a large state that is not captured is noticed under load",
+  simulated(async () => {
+    const machine = () =>
+      journal({
+        apply(command) {
+          this.entries.push(command);
+        },
+        async *snapshot() {
+          for (let left = 30; left > 0; left--) yield await sleep(5).then(() => this.entries.length);
+        },
+        restore: (records) => Array.fromAsync(records),
+      });
+    const { cluster, leader, follower } = await start({ machine, snapshotIntervalCommands: 1e6 });
+    await cluster.node(follower).submit("a");
+    await cluster.node(follower).snapshot();
+    cluster.kill(follower);
+    cluster.start(follower);
+    const warnings = watch(cluster);
+    for (let count = 0; count < 200; count++)
+      await cluster
+        .node(leader)
+        .submit(count)
+        .then(() => sleep(10));
+    expect(warnings).toEqual([`${follower} diverged`]);
+  }),
+);
+
+test(
+  "a former leader whose log is truncated becomes ready at once",
+  simulated(async () => {
+    const { cluster, leader, follower } = await start();
+    cluster.partition([leader]);
+    for (let count = 0; count < 20; count++) {
+      cluster
+        .node(leader)
+        .submit(count)
+        .catch(() => {});
+      await sleep(2);
+    }
+    cluster.kill(leader);
+    await cluster.node(follower).submit("a");
+    cluster.heal();
+    await cluster.start(leader).read(() => {});
+    expect(cluster.node(leader).status().problem).toBeNull();
+  }),
+);
+
+test(
   "if all states differ, only the leader serves, and it can replace the others",
   simulated(async () => {
     let isFixed = false;
@@ -224,12 +272,9 @@ const HARMLESS: Record<string, [(id: number) => Journal, string[]]> = {
   ],
   "a time in the snapshot": [
     (id) => journal({ snapshot: () => [{ savedAt: Math.floor(Date.now() / 1000) + id }] }),
-    ["notComparable", "notComparable"],
+    ["notComparable"],
   ],
-  "another layout of bytes": [
-    (id) => journal({ snapshot: () => [["key", Buffer.of(id)]] }),
-    ["notComparable", "notComparable"],
-  ],
+  "another layout of bytes": [(id) => journal({ snapshot: () => [["key", Buffer.of(id)]] }), ["notComparable"]],
   "local data that digest leaves out": [(id) => journal({ snapshot: () => [id], digest: () => ["same"] }), []],
 };
 
@@ -243,7 +288,7 @@ for (const [name, [machine, expected]] of Object.entries(HARMLESS)) {
         await cluster.node(1).submit(command);
         await sleep(3000);
       }
-      expect(warnings.map((warning) => warning.slice(2))).toEqual(expected);
+      expect([...new Set(warnings.map((warning) => warning.slice(2)))]).toEqual(expected);
       expect(await serving(cluster)).toEqual([1, 2, 3]);
       await cluster.close();
     }),

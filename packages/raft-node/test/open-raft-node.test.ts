@@ -174,6 +174,15 @@ test("a node with seeds does not join under an address that leads elsewhere", as
   expect(leader!.status().members).toHaveLength(2);
 });
 
+test.each([300_000, 700_000, 1_800_000])("a snapshot of about %i bytes in small records is restored", async (bytes) => {
+  const options = { bootstrap: voters(1) };
+  const first = await open(1, options);
+  await Promise.all(Array.from({ length: bytes / 1000 }, () => first.submit("a".repeat(1000))));
+  await first.snapshot();
+  await first.close();
+  expect(await (await open(1, options)).entries()).toHaveLength(bytes / 1000);
+});
+
 test("a node whose directory is deleted stops", async () => {
   const node = await open(1, { bootstrap: voters(1) });
   await node.submit("a");

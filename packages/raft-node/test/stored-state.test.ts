@@ -61,7 +61,7 @@ test(
     await cluster.node(1).submit(100, { requestId: "lost" });
     expect(await restart(1)).toEqual({ sum: 111, calls: [] });
     expect(await cluster.node(1).submit(10, { requestId: "kept" })).toBe(11);
-    const lost = { code: "resultUnavailable", outcome: "applied" };
+    const lost = { code: "resultUnavailable", outcome: "unknown" };
     await expect(cluster.node(1).submit(100, { requestId: "lost" })).rejects.toMatchObject(lost);
     expect(await cluster.node(1).submit(1000)).toBe(1111);
     await expect(cluster.node(1).follow(2).next()).rejects.toMatchObject({ code: "compacted" });

@@ -73,11 +73,13 @@ export class StateComparison {
 
   /** @param urgentFor The storage id of the node that awaits the verdict, or null. */
   async onDigestEntry(urgentFor: number | null): Promise<void> {
-    const { states, ports } = this.#options;
+    const { states, ports, loop, voters } = this.#options;
     if (!this.#isComparable || (urgentFor === null && this.#isAwaited)) return;
     this.#lastDigestMs = performance.now();
     const isOwn = urgentFor === ports.storage.storageId;
-    const digest = await states.compute(urgentFor === null ? "none" : isOwn ? "own" : "other");
+    // Without another digest, a faulty restore would go unnoticed. The leader is spared if a follower can provide it.
+    const isSpared = !isOwn && loop().basicStatus().role === "leader" && voters.otherCount > 1;
+    const digest = await states.compute(urgentFor === null ? "none" : isSpared ? "urgent" : "complete");
     if (digest !== null && (isOwn || !this.candidate?.isOwn)) this.candidate = { ...digest, isOwn };
   }
 

@@ -58,15 +58,15 @@ export class StateDigests {
   /**
    * Digests the current state. Requires an idle state machine. Resolves to null if that is not possible now.
    *
-   * @param urgency Whether another node's calls wait for a comparison, or those of this one.
+   * @param urgency Whether a node awaits the comparison, and whether commands then have to wait for all of the digest.
    */
-  async compute(urgency: "none" | "other" | "own"): Promise<StateDigest | null> {
+  async compute(urgency: "none" | "urgent" | "complete"): Promise<StateDigest | null> {
     const last = this.kept.at(-1);
     if (last?.index === this.#options.replica.state.commands) return last;
     // A node that catches up passes the entries of hours in seconds.
     if (urgency === "none" && performance.now() < this.#bearableAtMs) return null;
     const digest = await this.#exclusively(() =>
-      this.#pass(urgency === "own" ? Number.POSITIVE_INFINITY : WAIT_MS_MAX),
+      this.#pass(urgency === "complete" ? Number.POSITIVE_INFINITY : WAIT_MS_MAX),
     );
     if (digest !== null) this.kept = [...this.kept.slice(1 - KEPT), digest];
     return digest;

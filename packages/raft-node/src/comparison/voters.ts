@@ -21,6 +21,7 @@ export interface DigestReport {
   readonly storage: number;
   readonly isLeader: boolean;
   readonly hasDiverged: boolean;
+  readonly isRebuilt: boolean;
   readonly commands: number;
   /** In Base64. */
   readonly results: string;
@@ -41,6 +42,8 @@ export interface VotersOptions {
   readonly discovery: Discovery;
   readonly states: StateDigests;
   readonly divergence: Divergence;
+  /** Whether this node's state was rebuilt, and has not been judged since. */
+  readonly isRebuilt: () => boolean;
 }
 
 /** Exchanges digests with the voters. */
@@ -61,12 +64,13 @@ export class Voters {
   }
 
   respond({ group, after, last }: DigestRequest): DigestReport {
-    const { ports, loop, replica, states, divergence } = this.#options;
+    const { ports, loop, replica, states, divergence, isRebuilt } = this.#options;
     if (group !== ports.storage.group.id) throw new Error("the node belongs to another group");
     return {
       storage: ports.storage.storageId,
       isLeader: loop().basicStatus().role === "leader",
       hasDiverged: divergence.problem !== null,
+      isRebuilt: isRebuilt(),
       commands: replica.results.last,
       results: replica.results.range(after, Math.min(last, after + RESULTS_MAX)).toBase64(),
       states: states.kept,
@@ -91,7 +95,8 @@ export class Voters {
   }
 }
 
-/** A tie goes to a node that has not differed, and then to the leader, whose state new nodes receive. */
-export function voteOf({ storage, isLeader, hasDiverged }: DigestReport, digest: Vote["digest"], isVoter = true): Vote {
-  return { digest, isVoter, rank: (hasDiverged ? 0 : 2 ** 33) + (isLeader ? 2 ** 32 : 0) + storage };
+/** A tie goes to a node that has not differed, then to one that has not just restarted, and then to the leader. */
+export function voteOf(report: DigestReport, digest: Vote["digest"], isVoter = true): Vote {
+  const merit = 4 * Number(!report.hasDiverged) + 2 * Number(!report.isRebuilt) + Number(report.isLeader);
+  return { digest, isVoter, rank: merit * 2 ** 32 + report.storage };
 }

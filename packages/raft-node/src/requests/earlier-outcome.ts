@@ -1,5 +1,6 @@
 import type { GroupState } from "../group-state.ts";
-import type { KeptRejection, KeptResult } from "../sessions.ts";
+import { type KeptRejection, type KeptResult, REJECTED, UNKNOWN, withoutDetails } from "../sessions.ts";
+import type { KeptRequest } from "./recent-requests.ts";
 
 const REUSED: KeptRejection = {
   failure: "requestIdReused",
@@ -10,10 +11,22 @@ const EXPIRED: KeptRejection = {
   message: "this requestId is too old to tell whether its command was applied; check the state instead of retrying",
 };
 
+/** The outcomes that an old request can have, by the two lowest bits of its summary. */
+const OUTCOMES = [null, REJECTED, UNKNOWN] as const;
+const OUTCOME_BITS = 3;
+
+/** Returns what `OldRequests` keeps of a request: its outcome, and the other bits of its fingerprint. */
+export function summaryOf([, result, fingerprint = 0]: KeptRequest): number {
+  const rejection = withoutDetails(result);
+  return (fingerprint & ~OUTCOME_BITS) | (rejection === null ? 0 : rejection.failure === undefined ? 1 : 2);
+}
+
 /** Returns what a command with an encoded request id gets instead of being applied, or undefined if the id is new. */
 export function earlierOutcome(state: GroupState, requestId: string, fingerprint: number): KeptResult | undefined {
   const recent = state.recentRequests.get(requestId);
-  const earlier = recent === undefined ? state.oldRequests.get(requestId) : (recent[2] ?? 0);
-  if (earlier === undefined) return state.oldRequests.isExpired(requestId) ? EXPIRED : undefined;
-  return earlier !== 0 && earlier !== fingerprint ? REUSED : (recent?.[1] ?? null);
+  const summary = recent === undefined ? state.oldRequests.get(requestId) : summaryOf(recent);
+  if (summary === undefined) return state.oldRequests.isExpired(requestId) ? EXPIRED : undefined;
+  const earlier = summary & ~OUTCOME_BITS;
+  if (earlier !== 0 && earlier !== (fingerprint & ~OUTCOME_BITS)) return REUSED;
+  return recent === undefined ? OUTCOMES[summary & OUTCOME_BITS]! : recent[1];
 }

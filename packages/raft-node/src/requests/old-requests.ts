@@ -1,7 +1,7 @@
 /**
  * The request ids that are no longer recent, as hashes without results. They are replicated, so the sizes here are part
  * of the stored format. Each generation is a hash table with linear probing. A slot has 8 bytes of the id's SHA-256,
- * and the command's fingerprint in 4 more. When a fifth generation begins, the first is dropped.
+ * and 4 bytes about the command (`earlier-outcome.ts`). When a fifth generation begins, the first is dropped.
  *
  * No bounded memory can tell a new id from a dropped one, unless the id has a time, as a UUIDv7 does. An unknown id
  * whose time is not after the horizon may have been dropped, and is rejected.
@@ -47,7 +47,7 @@ export class OldRequests {
     return requests;
   }
 
-  /** Returns the fingerprint that was added with an encoded id, 0 if it had none, or undefined for an unknown id. */
+  /** Returns the summary that was added with an encoded id, or undefined for an unknown id. */
   get(requestId: string): number | undefined {
     if (this.#generations.length === 0) return undefined;
     const key = keyOf(requestId);
@@ -62,7 +62,7 @@ export class OldRequests {
     return this.horizonMs > 0 && (timeOf(requestId) ?? Number.POSITIVE_INFINITY) <= this.horizonMs;
   }
 
-  add(requestId: string, fingerprint = 0): void {
+  add(requestId: string, summary: number): void {
     let generation = this.#generations.at(-1);
     if (generation === undefined || generation.count === LOAD * this.#slots) {
       generation = { count: 0, latestMs: 0, table: Buffer.alloc(this.#slots * SLOT_BYTES) };
@@ -73,7 +73,7 @@ export class OldRequests {
     const slot = findSlot(generation.table, key);
     generation.table.writeInt32LE(key.high, slot);
     generation.table.writeInt32LE(key.low, slot + 4);
-    generation.table.writeInt32LE(fingerprint, slot + 8);
+    generation.table.writeInt32LE(summary, slot + 8);
     generation.count++;
     generation.latestMs = Math.max(generation.latestMs, timeOf(requestId) ?? 0);
   }

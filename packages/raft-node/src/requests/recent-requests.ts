@@ -1,4 +1,4 @@
-import { type KeptResult, sizeOf } from "../sessions.ts";
+import { type KeptResult, sizeOf, withoutDetails } from "../sessions.ts";
 
 /** The fingerprint is the digest of the command. Requests that release 0.1 applied have none. */
 export type KeptRequest = readonly [requestId: string, result: KeptResult, fingerprint: number | undefined];
@@ -28,7 +28,7 @@ export class RecentRequests {
     const isFull = this.#byId.size > REQUESTS_MAX;
     while (this.#bytes > REQUEST_BYTES_MAX || (isFull && this.#firstResult === this.#first)) {
       const [requestId, result, fingerprint] = this.#requests[this.#firstResult]!;
-      const withoutResult = [requestId, null, fingerprint] as const;
+      const withoutResult = [requestId, withoutDetails(result), fingerprint] as const;
       this.#requests[this.#firstResult++] = withoutResult;
       this.#byId.set(requestId, withoutResult);
       this.#bytes -= sizeOf(result);

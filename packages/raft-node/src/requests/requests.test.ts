@@ -28,11 +28,13 @@ test("ids stop being recent beyond 100,000, and only lose their results beyond 3
 
 test("an id that is no longer recent is still recognized with its command, also after a snapshot", async () => {
   const before = new GroupState(1);
-  for (let id = 0; id < 100_100; id++) before.remember([`"${id}"`, "1", id === 1 ? undefined : 7]);
+  for (let id = 0; id < 100_100; id++)
+    before.remember([`"${id}"`, id === 2 ? { message: "no" } : "1", id === 1 ? undefined : 7]);
   const state = await throughSnapshot(before);
   expect(earlierOutcome(state, '"0"', 7)).toBeNull();
   expect(earlierOutcome(state, '"0"', 8)).toMatchObject({ failure: "requestIdReused" });
   expect(earlierOutcome(state, '"1"', 8)).toBeNull();
+  expect(earlierOutcome(state, '"2"', 7)).toEqual({ message: expect.stringContaining("was rejected") });
   expect(earlierOutcome(state, '"100"', 7)).toBe("1");
   expect(earlierOutcome(state, '"new"', 7)).toBeUndefined();
   state.oldRequests.horizonMs = 5000;
