@@ -30,7 +30,8 @@ export interface BatchCommand {
 
 /** @param bytes The framed size of all commands and request ids. */
 export function encodeBatch(header: BatchHeader, commands: readonly BatchCommand[], bytes: number): Buffer {
-  const batch = Buffer.allocUnsafe(HEADER_BYTES + bytes);
+  // Not from the pool, of which the log would keep a whole slab alive.
+  const batch = Buffer.allocUnsafeSlow(HEADER_BYTES + bytes);
   batch[0] = VERSION;
   batch.writeUInt32BE(header.storage, 1);
   batch.writeUIntBE(header.session, 5, 6);

@@ -240,6 +240,7 @@ export class NodeRuntime {
         },
       },
       snapshotStore: this.store,
+      zeroCopy: true,
       snapshotIntervalEntries: Number.POSITIVE_INFINITY,
       snapshotKeepEntries: this.settings.keepEntries,
       snapshotKeepBytes: KEEP_BYTES,
