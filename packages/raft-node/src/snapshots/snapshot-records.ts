@@ -25,8 +25,7 @@ export function readRecords(totalBytes: number, read: ReadRange): AsyncIterableI
   };
   // Not a generator, which costs several promises per record.
   const next = (): Promise<IteratorResult<unknown>> => {
-    // The last group is empty once its buffer has been recycled.
-    if (position >= group.length) {
+    if (position === group.length) {
       loading ??= load();
       return loading.then((hasMore) => (hasMore ? next() : { done: true, value: undefined }));
     }
