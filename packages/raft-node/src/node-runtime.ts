@@ -21,7 +21,7 @@ import { Membership } from "./membership.ts";
 import type { StepRequest } from "./membership-steps.ts";
 import { type Counters, observeNode } from "./metrics.ts";
 import { NodeEvents, type RaftNodeEvents } from "./node-events.ts";
-import { diskProblemOf, explainTimeout, statusOf } from "./node-status.ts";
+import { describeUnfinishedChange, diskProblemOf, explainTimeout, statusOf } from "./node-status.ts";
 import type { NodeSettings } from "./options.ts";
 import type { Ports } from "./ports.ts";
 import { Reader } from "./reader.ts";
@@ -147,6 +147,7 @@ export class NodeRuntime {
     this.digests = new StateDigests({ ...settings, replica, isSnapshotBusy, onWarning });
     this.comparison = new Comparison({
       ...{ settings, ports, loop, replica, discovery, states: this.digests, divergence, onWarning },
+      mayWait: () => calls.size === 0 && describeUnfinishedChange(this) !== null,
       onCompared: () => {
         this.reader.flushSoon();
         this.submitter.flushSoon();

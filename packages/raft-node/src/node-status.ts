@@ -40,7 +40,7 @@ export function statusOf(parts: NodeParts): NodeStatus {
     leader: end === null ? (discovery.peerOf(leader)?.id ?? null) : null,
     term,
     version: applied === 0 ? null : parts.replica.state.version,
-    problem: problemOf(parts) ?? describeUnfinishedChange(parts),
+    problem: problemOf(parts) ?? describeUnfinishedChange(parts) ?? describeUnverifiedState(parts),
     members: memberStatuses(parts),
     commitIndex: commit,
     appliedIndex: applied,
@@ -98,10 +98,12 @@ export function problemOf(parts: NodeParts): string | null {
   if (parts.submitter.isOverloaded || parts.backlog.isFull) return "the state machine or the disk cannot keep up";
   if (leader === NO_NODE) return describeMissingLeader(parts);
   // The leader's messages arrive on its own connection, which can work although this node's does not.
-  if (leader !== ports.storage.storageId && !ports.network.isConnected(leader)) {
-    return "this node has no connection to the leader";
-  }
-  return parts.comparison.isUnverified ? "this node has rebuilt its state, and is comparing it with the others" : null;
+  if (leader === ports.storage.storageId || ports.network.isConnected(leader)) return null;
+  return "this node has no connection to the leader";
+}
+
+function describeUnverifiedState({ comparison }: NodeParts): string | null {
+  return comparison.isUnverified ? "this node has rebuilt its state, and is comparing it with the others" : null;
 }
 
 function describeMissingLeader(parts: NodeParts): string {
@@ -118,7 +120,11 @@ function describeMissingLeader(parts: NodeParts): string {
 export function explainTimeout(parts: NodeParts): string {
   const { applied, commit } = parts.loop.basicStatus();
   const backlog = `the state machine has applied only ${applied} of ${commit} committed log entries`;
-  return problemOf(parts) ?? (applied < commit ? backlog : "the leader did not commit or confirm the call in time");
+  return (
+    problemOf(parts) ??
+    describeUnverifiedState(parts) ??
+    (applied < commit ? backlog : "the leader did not commit or confirm the call in time")
+  );
 }
 
 function stateOf({ ports, loop, bootstrap, end }: NodeParts): NodeState {

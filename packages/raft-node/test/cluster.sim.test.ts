@@ -212,6 +212,9 @@ for (const seed of seeds(24)) {
       run.workOnLeaders();
       const clients = Promise.all([1, 2, 3].map((name) => run.client(name)));
       const faults = async () => {
+        // The random faults alone may never change the leader.
+        await sleep(100);
+        await cluster.node(1).transferLeadership();
         for (let count = 0; count < 10; count++) await run.fault();
       };
       await Promise.race([clients, faults()]).finally(() => {

@@ -24,6 +24,8 @@ export interface StateComparisonOptions {
   readonly voters: Voters;
   readonly states: StateDigests;
   readonly divergence: Divergence;
+  /** Whether the verdict is not needed yet. A digest on every node would slow down a learner that is catching up. */
+  readonly mayWait: () => boolean;
   readonly onWarning: (warning: RaftNodeError) => void;
 }
 
@@ -84,13 +86,13 @@ export class StateComparison {
   }
 
   proposeIfDue(): void {
-    const { settings, ports, replica, states, loop } = this.#options;
+    const { settings, ports, replica, states, loop, mayWait } = this.#options;
     if (!this.#isComparable || states.running !== null) return;
     const nowMs = performance.now();
     const urgentFor = this.#isAwaited ? ports.storage.storageId : null;
     if (urgentFor !== null) {
       const isRecent = this.#asked !== null && nowMs < this.#asked.lastMs + INTERVAL * settings.electionTimeoutMs;
-      if (isRecent || this.candidate?.isOwn || replica.isBehindMachine) return;
+      if (isRecent || this.candidate?.isOwn || replica.isBehindMachine || mayWait()) return;
     } else {
       // The leader's entry usually arrives first, and serves all nodes.
       const delayMs = loop().basicStatus().role === "leader" ? 0 : settings.electionTimeoutMs;
