@@ -364,7 +364,10 @@ export class NodeRuntime {
   #onRemoved(members: readonly Member[]): void {
     this.membership.onRemoved(members);
     this.#events.emit("removed");
-    this.#stopInBackground("removed", `node ${this.settings.id} was removed from the group`);
+    const { id } = this.settings;
+    const replaced = `node ${id} has been replaced by one with another directory; start it with that, or an empty one`;
+    const isReplaced = members.some((member) => member.id === id);
+    this.#stopInBackground("removed", isReplaced ? replaced : `node ${id} was removed from the group`);
   }
 
   #fail(error: RaftNodeError): void {

@@ -170,6 +170,32 @@ test(
 );
 
 test(
+  "two nodes that a faulty deployment has restarted do not outvote the third",
+  simulated(async () => {
+    let factor = 1;
+    const machine = () => {
+      const own = factor;
+      return journal({
+        apply(command) {
+          this.entries.push(command * own);
+          return command * own;
+        },
+      });
+    };
+    const { cluster } = await start({ machine });
+    await cluster.node(3).submit(10);
+    await sleep(100);
+    factor = 2;
+    for (const id of [1, 2]) {
+      cluster.kill(id);
+      cluster.start(id).on("warning", () => {});
+      await sleep(2000);
+    }
+    expect(await serving(cluster)).toEqual([3]);
+  }),
+);
+
+test(
   "if all states differ, only the leader serves, and it can replace the others",
   simulated(async () => {
     let isFixed = false;

@@ -13,7 +13,7 @@ import { RESULTS_MAX, Voters, type VotersOptions } from "./voters.ts";
 /** Interval between comparisons, unless a verdict is awaited. */
 const INTERVAL_TICKS = 3;
 
-export interface ComparisonOptions extends Omit<VotersOptions, "isRebuilt">, Omit<StateComparisonOptions, "voters"> {
+export interface ComparisonOptions extends Omit<VotersOptions, "isProven">, Omit<StateComparisonOptions, "voters"> {
   /** Called after each comparison, which may have ended the wait of calls. */
   readonly onCompared: () => void;
   /** Called if the verdict cannot be stored. */
@@ -30,7 +30,7 @@ export class Comparison {
 
   constructor(options: ComparisonOptions) {
     const { replica, divergence, settings } = options;
-    const voters = new Voters({ ...options, isRebuilt: () => this.#state.isRebuilt });
+    const voters = new Voters({ ...options, isProven: () => this.#state.isProven });
     this.voters = voters;
     this.#options = options;
     this.#results = new ResultComparison({
@@ -93,6 +93,7 @@ export class Comparison {
   async #check(): Promise<void> {
     if (!this.#isPossible) {
       this.#state.isRebuilt = false;
+      this.#state.isProven = true;
       if (this.voters.otherCount === 0) this.#options.divergence.clear();
       return;
     }

@@ -41,12 +41,14 @@ export class ResultComparison {
     const { voters, divergence, timeoutMs } = this.#options;
     const waits = performance.now() - this.#progressMs < timeoutMs;
     const [ownDigests, ...theirs] = [own, ...others].map(({ results }) => Buffer.from(results, "base64"));
-    const agreeingMin = (others.length + (voters.includeSelf ? 0 : 1)) / 2;
+    const proven = theirs.filter((_, at) => others[at]!.isProven);
+    // With this many, the verdict is clear without counting all votes.
+    const agreeingMin = Math.max(1, (proven.length + (voters.includeSelf && own.isProven ? 0 : 1)) / 2);
     for (let index = after + 1; index <= last; index++) {
       const offset = (index - after - 1) * DIGEST_BYTES;
       const digest = ownDigests!.readInt32LE(offset);
       let agreeing = 0;
-      for (const digests of theirs) if (digests.readInt32LE(offset) === digest) agreeing++;
+      for (const digests of proven) if (digests.readInt32LE(offset) === digest) agreeing++;
       if (digest !== 0 && agreeing < agreeingMin) {
         const votes = others.map((report, at) => resultVote(report, index, theirs[at]!.readInt32LE(offset), waits));
         const verdict = judge(voteOf(own, digest, voters.includeSelf), votes);

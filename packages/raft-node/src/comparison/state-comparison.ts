@@ -39,6 +39,8 @@ export class StateComparison {
   candidate: (StateDigest & { readonly isOwn: boolean }) | null = null;
   /** Whether the state was rebuilt, and has not been judged since. */
   isRebuilt = false;
+  /** See `Vote.isProven`. */
+  isProven = false;
   readonly #options: StateComparisonOptions;
   /** The index of the last state that was judged, and of the last one that agreed. */
   #judgedIndex: number | null = null;
@@ -66,6 +68,7 @@ export class StateComparison {
     this.#judgedIndex = null;
     this.#asked = null;
     this.isRebuilt = isRebuilt && this.#isComparable;
+    this.isProven = !this.#isComparable;
   }
 
   /** A proposal may have been lost. */
@@ -135,6 +138,7 @@ export class StateComparison {
       this.isRebuilt = false;
       this.#asked = null;
     }
+    this.isProven ||= !this.isRebuilt && divergence.finding === null;
     if (values !== "unknown") this.#judgedIndex = index;
     this.#backoff = values === "unknown" ? Math.min(2 * this.#backoff, BACKOFF_MAX) : 1;
     if (this.candidate === candidate) this.candidate = null;

@@ -21,7 +21,7 @@ export interface DigestReport {
   readonly storage: number;
   readonly isLeader: boolean;
   readonly hasDiverged: boolean;
-  readonly isRebuilt: boolean;
+  readonly isProven: boolean;
   readonly commands: number;
   /** In Base64. */
   readonly results: string;
@@ -42,8 +42,8 @@ export interface VotersOptions {
   readonly discovery: Discovery;
   readonly states: StateDigests;
   readonly divergence: Divergence;
-  /** Whether this node's state was rebuilt, and has not been judged since. */
-  readonly isRebuilt: () => boolean;
+  /** See `Vote.isProven`. */
+  readonly isProven: () => boolean;
 }
 
 /** Exchanges digests with the voters. */
@@ -64,13 +64,13 @@ export class Voters {
   }
 
   respond({ group, after, last }: DigestRequest): DigestReport {
-    const { ports, loop, replica, states, divergence, isRebuilt } = this.#options;
+    const { ports, loop, replica, states, divergence, isProven } = this.#options;
     if (group !== ports.storage.group.id) throw new Error("the node belongs to another group");
     return {
       storage: ports.storage.storageId,
       isLeader: loop().basicStatus().role === "leader",
       hasDiverged: divergence.problem !== null,
-      isRebuilt: isRebuilt(),
+      isProven: isProven(),
       commands: replica.results.last,
       results: replica.results.range(after, Math.min(last, after + RESULTS_MAX)).toBase64(),
       states: states.kept,
@@ -95,8 +95,8 @@ export class Voters {
   }
 }
 
-/** A tie goes to a node that has not differed, then to one that has not just restarted, and then to the leader. */
+/** A tie goes to a node that has not differed, and then to the leader. */
 export function voteOf(report: DigestReport, digest: Vote["digest"], isVoter = true): Vote {
-  const merit = 4 * Number(!report.hasDiverged) + 2 * Number(!report.isRebuilt) + Number(report.isLeader);
-  return { digest, isVoter, rank: merit * 2 ** 32 + report.storage };
+  const merit = 2 * Number(!report.hasDiverged) + Number(report.isLeader);
+  return { digest, isVoter, isProven: report.isProven, rank: merit * 2 ** 32 + report.storage };
 }
