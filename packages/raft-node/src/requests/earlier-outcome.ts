@@ -1,6 +1,11 @@
-import type { GroupState } from "../group-state.ts";
 import { type KeptRejection, type KeptResult, REJECTED, UNKNOWN, withoutDetails } from "../sessions.ts";
-import type { KeptRequest } from "./recent-requests.ts";
+import type { OldRequests } from "./old-requests.ts";
+import type { KeptRequest, RecentRequests } from "./recent-requests.ts";
+
+interface Requests {
+  readonly recentRequests: RecentRequests;
+  readonly oldRequests: OldRequests;
+}
 
 const REUSED: KeptRejection = {
   failure: "requestIdReused",
@@ -22,7 +27,7 @@ export function summaryOf([, result, fingerprint = 0]: KeptRequest): number {
 }
 
 /** Returns what a command with an encoded request id gets instead of being applied, or undefined if the id is new. */
-export function earlierOutcome(state: GroupState, requestId: string, fingerprint: number): KeptResult | undefined {
+export function earlierOutcome(state: Requests, requestId: string, fingerprint: number): KeptResult | undefined {
   const recent = state.recentRequests.get(requestId);
   const summary = recent === undefined ? state.oldRequests.get(requestId) : summaryOf(recent);
   if (summary === undefined) return state.oldRequests.isExpired(requestId) ? EXPIRED : undefined;

@@ -12,6 +12,8 @@ import { readFile } from "../file-io.ts";
 import type { Disk, DiskFile } from "../ports.ts";
 import { asciiBytes, asciiText, withChecksum, withoutChecksum } from "../text.ts";
 
+export const DURABLE_END_FILE = "journal.durable";
+
 /** Fixed, so that overwriting the file needs no free disk space. */
 const FILE_BYTES = 32;
 

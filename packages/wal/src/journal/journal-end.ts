@@ -16,12 +16,12 @@ import { readFile, withFile } from "../file-io.ts";
 import type { PendingWrite } from "../pending-write.ts";
 import type { Disk, EventLog, TimerHandle, Timers } from "../ports.ts";
 import { asciiBytes, asciiText, withChecksum, withoutChecksum } from "../text.ts";
+import { DURABLE_END_FILE } from "./end-file.ts";
 import { firstStream } from "./first-stream.ts";
 import { JOURNAL_DIRECTORY, journalFileName } from "./layout.ts";
 import type { JournalScan } from "./scan.ts";
 
 export const JOURNAL_END_FILE = "journal.end";
-export const DURABLE_END_FILE = "journal.durable";
 /** In the journal's directory. */
 export const CONFIRMED_END_FILE = "confirmed.end";
 /** The files have a fixed size, so that overwriting them needs no free disk space. */

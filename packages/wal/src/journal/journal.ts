@@ -10,10 +10,9 @@ import type { Corruption } from "../scrub/scan.ts";
 import { makeDurableDirectory } from "../sync-directory.ts";
 import type { Task } from "../tasks/index.ts";
 import { CommitDelay } from "./commit-delay.ts";
-import { EndFile } from "./end-file.ts";
+import { DURABLE_END_FILE, EndFile } from "./end-file.ts";
 import { JournalFiles } from "./files.ts";
 import { type EncodedGroup, GroupEncoder, type PendingFrame, payloadChecksum, sizeOf } from "./group-encoder.ts";
-import { DURABLE_END_FILE } from "./journal-end.ts";
 import { checkedPayloadBytes, checkJournalInit, type JournalAppend, type OpenJournalOptions } from "./journal-init.ts";
 import {
   CONTROL_CLOSE,

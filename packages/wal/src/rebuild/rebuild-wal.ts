@@ -7,8 +7,9 @@ import { readCheckpoint, replaceCheckpoint } from "../checkpoint/checkpoint-file
 import { CorruptionError, startFailure } from "../errors.ts";
 import { writeFile } from "../file-io.ts";
 import type { LogIdentity } from "../frames.ts";
+import { DURABLE_END_FILE } from "../journal/end-file.ts";
 import { firstStream, recordFirstStream, STREAM_GAP } from "../journal/first-stream.ts";
-import { DURABLE_END_FILE, JOURNAL_END_FILE } from "../journal/journal-end.ts";
+import { JOURNAL_END_FILE } from "../journal/journal-end.ts";
 import { JOURNAL_DIRECTORY } from "../journal/layout.ts";
 import { salvageJournal } from "../journal/salvage.ts";
 import { listLogDirectories, topicIdIn } from "../log/find-logs.ts";
