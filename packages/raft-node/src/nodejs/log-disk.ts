@@ -6,7 +6,8 @@ export interface LogDisk extends Disk {
   isWriting(): boolean;
 }
 
-export function logDiskOf(disk: Disk): LogDisk {
+/** It has no `lock`, because that of the node's directory covers the log, and each lock prolongs a start after a crash. */
+export function logDiskOf({ lock: _, ...disk }: Disk): LogDisk {
   let inFlight = 0;
   const track = (start: (done: Done) => void, done: Done): void => {
     start((error) => {

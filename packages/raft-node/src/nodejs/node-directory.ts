@@ -162,9 +162,7 @@ function readIdentity(path: string, id: NodeId): Identity | null {
   if (identity.id !== id) {
     throw invalid(`${path} belongs to node ${identity.id}, not node ${id}; start a new node with an empty directory`);
   }
-  // A killed process leaves the socket of its lock there.
-  const hasLog = nodePorts.disk.list(join(path, "raft")).some((name) => name.endsWith(".journal"));
-  if (!hasLog) throw incomplete(path, "raft", id);
+  if (!nodePorts.disk.list(join(path, "raft")).some((name) => name.endsWith(".journal"))) throw incomplete(path, "raft", id);
   return identity;
 }
 
