@@ -32,6 +32,8 @@ export interface SampleHistory {
   readonly largeBytes: number;
   /** See `WalOptions`. */
   readonly inPlaceBytesMin: number;
+  /** Size of one batch. Default: whatever gives the directory `SAMPLE_BYTES`, which depends on this version's files. */
+  readonly paddingBytes?: number;
 }
 
 /** After the checkpoint, half of the batches exist only in their segments. */
@@ -60,6 +62,7 @@ export function openSample(disk: SimDisk, scheduler: SimScheduler, { inPlaceByte
  * marker, so no acknowledged data is in a last group, where corruption is indistinguishable from a torn write.
  */
 export function sampleDirectory(history = HISTORY): SampleDirectory {
+  if (history.paddingBytes !== undefined) return build(history.paddingBytes, history);
   let paddingBytes = 100;
   for (let tries = 0; tries < 5; tries++) {
     const sample = build(paddingBytes, history);

@@ -14,7 +14,7 @@ import { sampleDirectory } from "../../src/storage/bitflip-sample.ts";
 import { COMMANDS, HELLO, RAFT_MESSAGES, REPLICATION_MESSAGES } from "./samples.ts";
 
 /** The writes to the recorded data directory. They use only features that every release can read. */
-export const WRITTEN = { rounds: 20, largeBytes: 20, inPlaceBytesMin: Number.POSITIVE_INFINITY };
+export const WRITTEN = { rounds: 20, largeBytes: 20, paddingBytes: 490, inPlaceBytesMin: Number.POSITIVE_INFINITY };
 
 export interface RecordedFormats {
   readonly proposals: readonly string[];
