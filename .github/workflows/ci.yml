@@ -23,7 +23,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        lane: [core, simulation, storage, chaos, clients, console, release, upgrade, runtimes, windows]
+        lane: [core, simulation, storage, chaos, backup, clients, console, release, upgrade, runtimes, windows]
     steps:
       - uses: actions/checkout@v6
         with:

@@ -7,10 +7,10 @@ import { ensureInstalled, root, run, toolEnvironment } from "../../scripts/boots
 import { findTests, mayHaveLongTests } from "../../scripts/test-files.ts";
 import { exitWithUsageError, parseFlags } from "../command.ts";
 
-const HELP = `npm run verify tests -- [<part of a path>…] [--except <directory>]… [--only-long] [-t <test name pattern>]
+const HELP = `npm run verify tests -- [<part of a path>…] [--except <prefix>]… [--only-long] [-t <test name pattern>]
 
   <part of a path>  Run only the matching files, such as those of packages/wal
-  --except          Omit the files in this directory
+  --except          Omit the files whose path begins with this
   --only-long       Run only the tests that npm test skips`;
 
 const { values: flags, positionals: paths } = parseFlags(HELP, {
@@ -29,7 +29,7 @@ if (unknown !== undefined)
   exitWithUsageError(`no ${flags["only-long"] ? "long " : ""}test file has ${unknown} in its path`);
 const files = all
   .filter((file) => paths.length === 0 || paths.some((path) => file.includes(path)))
-  .filter((file) => !flags.except.some((directory) => file.startsWith(`${directory}/`)));
+  .filter((file) => !flags.except.some((prefix) => file.startsWith(prefix)));
 const isIntegration = (file: string) => file.endsWith(".integration.test.ts");
 
 ensureInstalled();
@@ -50,9 +50,8 @@ if (existsSync(failuresFile)) {
 
 async function runVitest(config: string): Promise<void> {
   // Whole paths, because Vitest matches a part of one only below the directory of an integration test's package.
-  const filters = paths.length > 0 ? files : [];
+  const filters = paths.length + flags.except.length > 0 ? files : [];
   const args = [join(root, "node_modules/vitest/vitest.mjs"), "run", "--config", config, ...filters];
-  for (const directory of flags.except) args.push("--exclude", `${directory}/**`);
   if (flags["only-long"]) args.push("--tags-filter=long");
   if (flags.testNamePattern !== undefined) args.push("-t", flags.testNamePattern);
   const env = { ...toolEnvironment(), CHRONIK_FULL_TESTS: "1", CHRONIK_TEST_FAILURES: failuresFile };
