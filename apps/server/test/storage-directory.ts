@@ -60,8 +60,10 @@ export class StorageDirectory {
    * appends skip the journal.
    */
   async openWal({ inPlace = false } = {}): Promise<Wal> {
+    // Tests leave it open to simulate a kill, which would release the lock.
+    const { lock: _, ...disk } = nodeDisk;
     const wal = await Wal.open({
-      disk: nodeDisk,
+      disk,
       directory: this.path,
       framing: kafkaBatchFraming,
       timers: nodeTimers,

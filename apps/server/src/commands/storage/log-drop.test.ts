@@ -1,6 +1,6 @@
 /** @module-tag long */
 
-import { copyFileSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readLostMarkers } from "@chronik/broker/internal";
 import { AdoptedProducers } from "@chronik/broker/recovery";
@@ -129,11 +129,15 @@ describe("log repair --drop-corrupt", () => {
   });
 
   it.each([0, 7])("completes after an interruption between segment %i and the checkpoint", async (base) => {
-    const checkpoint = join(data.path, "checkpoint");
+    // The repair writes the journal again only after the checkpoint.
+    const unreached = ["checkpoint", "journal", "journal.durable"].map((name) => join(data.path, name));
     data.rot(data.segment(base), 150);
-    copyFileSync(checkpoint, `${checkpoint}.old`);
+    for (const path of unreached) cpSync(path, `${path}.old`, { recursive: true });
     await drop({ yes: true });
-    copyFileSync(`${checkpoint}.old`, checkpoint);
+    for (const path of unreached) {
+      rmSync(path, { recursive: true });
+      renameSync(`${path}.old`, path);
+    }
     await data.withWal((wal) => expect([...wal.partitions()][0]!.state).toBe("quarantined"));
     expect(await drop({ yes: true })).toBe(0);
     expect(await served()).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9].filter((offset) => offset !== base + 1));
