@@ -162,7 +162,8 @@ function readIdentity(path: string, id: NodeId): Identity | null {
   if (identity.id !== id) {
     throw invalid(`${path} belongs to node ${identity.id}, not node ${id}; start a new node with an empty directory`);
   }
-  if (!nodePorts.disk.list(join(path, "raft")).some((name) => name.endsWith(".journal"))) throw incomplete(path, "raft", id);
+  if (!nodePorts.disk.list(join(path, "raft")).some((name) => name.endsWith(".journal")))
+    throw incomplete(path, "raft", id);
   return identity;
 }
 
