@@ -97,6 +97,14 @@ export class Calls {
     return call;
   }
 
+  /** Starts a step of another call. It has no timeout of its own, and resolves to `ifAbandoned` when that call ends. */
+  beginStep<Result>(parent: Pick<Call, "promise">, ifAbandoned: Result): Call<Result> {
+    const step = this.begin<Result>({ timeoutMs: Number.POSITIVE_INFINITY });
+    const abandon = (): void => step.resolve(ifAbandoned);
+    parent.promise.then(abandon, abandon);
+    return step;
+  }
+
   /** Fails the calls whose time is up. */
   expire(explain: () => string): void {
     const nowMs = performance.now();
@@ -108,7 +116,7 @@ export class Calls {
     }
   }
 
-  /** Fails the pending calls, and later ones until the problem is null again. */
+  /** Rejects pending and new calls with `diverged` and this message. Null accepts new calls again. */
   setDivergence(problem: string | null): void {
     this.#divergence = problem;
     if (problem !== null) for (const call of this.#pending) call.fail("diverged", problem);

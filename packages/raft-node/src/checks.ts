@@ -17,6 +17,12 @@ export function checkKeys(value: object, what: string, keys: readonly string[]):
   }
 }
 
+/** @throws TypeError unless `directory` is a path. */
+export function checkDirectory(directory: string): void {
+  if (typeof directory === "string" && directory !== "") return;
+  throw new TypeError(`directory must be a path, not ${show(directory)}`);
+}
+
 /** @throws RangeError unless `value` is a number of at least `least`. */
 export function positive(value: number, name: string, least = 1): number {
   if (typeof value === "number" && value >= least) return value;

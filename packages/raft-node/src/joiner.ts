@@ -83,9 +83,9 @@ export class Joiner {
       .flatMap((response) => (response.status === "fulfilled" ? [response.value] : []))
       .filter((other) => other.members.length > 0 && (group.id === storageId || other.group === group.id));
     this.hasFoundGroup ||= members.length > 0;
-    const stranger = members.find((other) => other.group !== members[0]!.group);
-    if (stranger !== undefined) {
-      this.waitingFor = `the seeds ${members[0]!.address} and ${stranger.address} belong to different groups`;
+    const ofOtherGroup = members.find((other) => other.group !== members[0]!.group);
+    if (ofOtherGroup !== undefined) {
+      this.waitingFor = `the seeds ${members[0]!.address} and ${ofOtherGroup.address} belong to different groups`;
       onWarning(new RaftNodeError("peerProblem", `${this.waitingFor}; list only those of one group`));
       return null;
     }

@@ -98,9 +98,7 @@ export class Transfers {
   /** Resolves to 0 if the call has ended. A leader that is cut off would otherwise count as the target. */
   async #confirmedLeader(call: Call<NodeId>): Promise<number> {
     const { calls, reader, loop } = this.#options;
-    const read = calls.begin<number>({ timeoutMs: Number.POSITIVE_INFINITY });
-    const abandon = (): void => read.resolve(0);
-    call.promise.then(abandon, abandon);
+    const read = calls.beginStep<number>(call, 0);
     reader.read(() => loop().basicStatus().leader, read);
     return read.promise.catch((error: unknown) => {
       call.reject(error);

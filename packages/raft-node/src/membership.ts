@@ -183,9 +183,7 @@ export class Membership {
   async #confirm(call: Call<boolean>, goal: Goal): Promise<void> {
     const { calls, reader, discovery, loop } = this.#options;
     call.waitingFor = null;
-    const read = calls.begin<boolean>({ timeoutMs: Number.POSITIVE_INFINITY });
-    const abandon = (): void => read.resolve(false);
-    call.promise.then(abandon, abandon);
+    const read = calls.beginStep<boolean>(call, false);
     reader.read(() => {
       const { configuration, configurationIndex, commit } = loop().status();
       const isFinal = configurationIndex <= commit && configuration.votersOutgoing.length === 0;

@@ -23,9 +23,13 @@ export const UNKNOWN: KeptRejection = {
   message: "the command was applied or rejected before this node restarted; retry on another node to learn which",
 };
 
+export function isKeptRejection(result: KeptResult): result is KeptRejection {
+  return typeof result === "object" && result !== null && "message" in result;
+}
+
 /** Returns what remains of a result that is not kept: whether the command had an effect. */
 export function withoutDetails(result: KeptResult): KeptRejection | null {
-  if (typeof result !== "object" || result === null || !("message" in result)) return null;
+  if (!isKeptRejection(result)) return null;
   return result.failure === undefined ? REJECTED : result;
 }
 
@@ -93,5 +97,5 @@ export class Sessions {
 
 export function sizeOf(result: KeptResult): number {
   if (result === null) return 0;
-  return typeof result === "object" && "message" in result ? result.message.length : result.length;
+  return isKeptRejection(result) ? result.message.length : result.length;
 }

@@ -4,7 +4,7 @@ import type { Call, CallOptions, Calls } from "./calls.ts";
 import { show } from "./checks.ts";
 import { CommandRejection, RaftNodeError } from "./errors.ts";
 import type { BatchListener } from "./replica.ts";
-import type { KeptResult, Session } from "./sessions.ts";
+import { isKeptRejection, type KeptResult, type Session } from "./sessions.ts";
 import { ELECTION_TIMEOUT_TICKS } from "./timing.ts";
 import { decodeValue, encodeValue, framedBytes } from "./values.ts";
 
@@ -269,7 +269,7 @@ function settleFrom(call: Call, result: KeptResult): void {
   if (result === null) {
     call.outcome = "applied";
     call.fail("resultUnavailable", "the command was applied, but its result is too old, too large or not encodable");
-  } else if (typeof result === "object" && "message" in result) {
+  } else if (isKeptRejection(result)) {
     const { message, code, failure } = result;
     const outcome = failure === "requestIdReused" ? "notApplied" : "unknown";
     call.reject(failure ? new RaftNodeError(failure, message, { outcome }) : new CommandRejection(message, { code }));

@@ -10,7 +10,7 @@ import { crc32 } from "node:zlib";
 const SHORT_LENGTH = 24;
 const double = new DataView(new ArrayBuffer(8));
 
-/** A larger record is digested in parts, between which the event loop can have a turn. */
+/** Maximum number of elements that are hashed in one step, so that a large record does not block the event loop. */
 const PART_ELEMENTS_MAX = 5000;
 
 /** The elements that the current walk may still visit. */

@@ -2,7 +2,7 @@ import { randomInt } from "node:crypto";
 import { resolve } from "node:path";
 import { types } from "node:util";
 import type { Meter } from "@opentelemetry/api";
-import { checkKeys, flag, show } from "../checks.ts";
+import { checkDirectory, checkKeys, flag, show } from "../checks.ts";
 import type { StateMachine } from "../machine.ts";
 import { checkReachable, compareIds, type Metadata, type NodeId, nodeIdOf, parseAddress } from "../members.ts";
 import { NodeRuntime } from "../node-runtime.ts";
@@ -77,9 +77,7 @@ export async function openRaftNode<Command, Result>(
   const settings = settingsOf(options, security);
   const { directory, listen = settings.address } = options;
   security.checkAddress(listen, "listen");
-  if (typeof directory !== "string" || directory === "") {
-    throw new TypeError(`directory must be a path, not ${show(directory)}`);
-  }
+  checkDirectory(directory);
   const storage = await openDirectory(resolve(directory), settings.id);
   const { storageId } = storage;
   const network = new TcpNetwork({ ...settings, ...security, storageId, listen: parseAddress(listen, "listen") });

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { types } from "node:util";
 import { BackupReader, invalid } from "../backup.ts";
 import { writeFirstSnapshot } from "../bootstrap.ts";
-import { checkKeys, show } from "../checks.ts";
+import { checkDirectory, checkKeys, show } from "../checks.ts";
 import { messageOf, RaftNodeError } from "../errors.ts";
 import { checkHeader, type SnapshotHeader } from "../group-state.ts";
 import { checkReachable, type NodeId, nodeIdOf, type Peer } from "../members.ts";
@@ -41,9 +41,7 @@ export async function restoreRaftNode(options: RestoreOptions): Promise<void> {
   const { directory, address } = options;
   const id = nodeIdOf(options.id);
   checkReachable(address, "address");
-  if (typeof directory !== "string" || directory === "") {
-    throw new TypeError(`directory must be a path, not ${show(directory)}`);
-  }
+  checkDirectory(directory);
   await using reader = new BackupReader(chunksOf(options.backup));
   await reader.begin();
   const header = await readHeader(reader);

@@ -29,7 +29,7 @@ export class CallQueue {
     this.#wal = wal;
   }
 
-  /** Starts a call, or queues it and returns false. Throws the error of a call that need not wait to fail. */
+  /** Starts a call, or queues it and returns false. Throws an error that does not affect later appends. */
   submit(call: Call): boolean {
     if (this.#waiting.length === 0) {
       try {
