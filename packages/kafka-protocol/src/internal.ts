@@ -4,6 +4,7 @@ export { allApis } from "./all-apis.ts";
 export { DELETION_PROTECTION, howToUnprotect } from "./config/deletion-protection.ts";
 export type { ParsedConfig } from "./config/parsed-config.ts";
 export * from "./config/queues.ts";
+export { RECORD_TOPIC_CONFIGS } from "./config/record-topic-configs.ts";
 export * from "./config/redrive-progress.ts";
 export * from "./config/scheduling.ts";
 export { THROTTLE_MARKER } from "./config/throttle-marker.ts";
