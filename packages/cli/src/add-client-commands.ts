@@ -1,6 +1,7 @@
 import { addAclCommands } from "./acls/commands.ts";
 import { addBackupCommands } from "./backup/commands.ts";
 import { addRebalanceCommand } from "./balance/commands.ts";
+import { addCompareCommand } from "./compare/commands.ts";
 import { addConfigCommands } from "./configs/commands.ts";
 import type { DocumentedCommand } from "./documented-command.ts";
 import { addFeatureCommands } from "./features/commands.ts";
@@ -49,5 +50,6 @@ export function addClientCommands(program: DocumentedCommand): { readonly member
   addConfigCommands(program);
   addFeatureCommands(program);
   addBackupCommands(program);
+  addCompareCommand(program);
   return { member };
 }

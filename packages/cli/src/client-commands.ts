@@ -11,6 +11,7 @@ export { electLeadersCommand } from "./balance/elect.ts";
 export { movePartitions } from "./balance/move.ts";
 export { cancelMoves, listMoves } from "./balance/moves-in-progress.ts";
 export { rebalance } from "./balance/rebalance.ts";
+export { compareCommand } from "./compare/compare.ts";
 export { readClusterNames } from "./completion/cluster-names.ts";
 export * from "./configs/config-commands.ts";
 export * from "./features/feature-commands.ts";

@@ -27,7 +27,7 @@ export async function withAdminCluster<Result>(
   flags: ClusterFlags,
   work: (cluster: Cluster) => Promise<Result>,
 ): Promise<Result> {
-  const config = await readClientConfig(flags);
+  const config = await readClientConfig(flags, process.env);
   const ended = new AbortController();
   const cluster = new AdminCluster(config.servers, { ...config.settings, signal: ended.signal });
   const connectAndWork = async () => {
@@ -67,13 +67,19 @@ function finish(cluster: Cluster): void {
 }
 
 /** Creates a client from the flags, the environment and the properties file, in that order, without connecting. */
-export async function readConnection(flags: ClusterFlags): Promise<Connection> {
-  const config = await readClientConfig(flags);
+export async function readConnection(
+  flags: ClusterFlags,
+  environment: NodeJS.ProcessEnv = process.env,
+): Promise<Connection> {
+  const config = await readClientConfig(flags, environment);
   return { ...config, cluster: new Cluster(config.servers, config.settings) };
 }
 
-async function readClientConfig(flags: ClusterFlags): Promise<Omit<Connection, "cluster">> {
-  const { commandConfig, ...overrides } = withVariables(flags, process.env);
+async function readClientConfig(
+  flags: ClusterFlags,
+  environment: NodeJS.ProcessEnv,
+): Promise<Omit<Connection, "cluster">> {
+  const { commandConfig, ...overrides } = withVariables(flags, environment);
   const { warnings, ...config } = await readCommandConfig(commandConfig || null, overrides);
   for (const warning of warnings) note(warning);
   return { ...config, servers: config.servers ?? SERVERS_DEFAULT };

@@ -23,6 +23,12 @@ export {
   readCommandConfig,
 } from "./command-config/read-command-config.ts";
 export { type RegistrySettings, registrySettings } from "./command-config/registry-settings.ts";
+// Comparing clusters.
+export { type CompareOptions, type CompareProgress, compareClusters } from "./compare/compare-clusters.ts";
+export { COMPARED_PARTS, type ComparedPart, type Comparison, type ComparisonEntry } from "./compare/comparison.ts";
+export { checkDistinctClusters } from "./compare/distinct-clusters.ts";
+export type { SchemaSource } from "./compare/schemas.ts";
+// Configurations and connections.
 export * from "./configs/configs.ts";
 export type { Advice } from "./connection/advice.ts";
 export { Connection, type RequestOptions } from "./connection/connection.ts";

@@ -18,7 +18,7 @@ export interface Screen {
 const BAR_WIDTH = 24;
 /** Minimum interval between lines when there is no terminal. */
 const LINE_INTERVAL_MS = 5000;
-const CLEAR_LINE = "\r\x1b[K";
+export const CLEAR_LINE = "\r\x1b[K";
 
 /** Shows progress as a bar that is redrawn in a terminal, and otherwise as an occasional line. */
 export class ProgressBar {

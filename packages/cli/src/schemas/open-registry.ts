@@ -9,6 +9,8 @@ import { findBuiltInRegistry } from "./built-in-registry.ts";
 import { registryAccess } from "./registry-access.ts";
 
 export interface Registry {
+  /** The URL without credentials. */
+  readonly location: string;
   readonly client: RegistryClient;
   readonly codec: RecordCodec;
   /** The module, which is loaded on first use because it includes the schema formats. */
@@ -36,10 +38,15 @@ export async function openRegistry(flags: RegistryFlags, connection: Connection)
 }
 
 /** Returns the registry that the flag, the environment or the properties file names, or else the cluster's own. */
-export async function findRegistry(flags: RegistryFlags, connection: Connection): Promise<Registry | null> {
+export function findRegistry(flags: RegistryFlags, connection: Connection): Promise<Registry | null> {
+  return findRegistryAt(registryUrlOf(flags, process.env), connection);
+}
+
+/** Like {@link findRegistry}, with a URL in place of the flag and the environment. */
+export async function findRegistryAt(named: string | undefined, connection: Connection): Promise<Registry | null> {
   const { cluster, servers, settings, properties } = connection;
   const own = await registrySettings(properties);
-  const given = registryUrlOf(flags, process.env) ?? own.urls[0];
+  const given = named ?? own.urls[0];
   const builtIn = given === undefined ? await findBuiltInRegistry(cluster) : null;
   const url = given === undefined ? builtIn?.url : parseUrl(given);
   if (url === undefined) return null;
@@ -59,7 +66,8 @@ export async function findRegistry(flags: RegistryFlags, connection: Connection)
     throw new serde.RegistryError(message, { status: response.status });
   };
   const client = new serde.RegistryClient(transport);
-  return { client, codec: new serde.RecordCodec(client, { onAmbiguity: note }), serde };
+  const location = url.origin + url.pathname.replace(/\/+$/, "");
+  return { location, client, codec: new serde.RecordCodec(client, { onAmbiguity: note }), serde };
 }
 
 /** Whether an error concerns the registry, a schema or data. Compares by name, because the classes load lazily. */
