@@ -1,4 +1,4 @@
-<!-- The jars of Apache Kafka that the scheduled client checks use. -->
+<!-- The jars of Apache Kafka that the client checks and the check of the rollback recipe use. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>chronik</groupId>
@@ -21,6 +21,11 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-mirror</artifactId>
       <version>${kafka.version}</version>
     </dependency>
   </dependencies>

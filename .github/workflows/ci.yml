@@ -37,6 +37,8 @@ jobs:
       - name: Allow the user namespaces in which the examples run the container image
         if: matrix.lane == 'release'
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - uses: ./.github/actions/setup-java
+        if: matrix.lane == 'release'
       - uses: actions/setup-python@v5
         if: matrix.lane == 'clients'
         with:

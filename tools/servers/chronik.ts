@@ -72,7 +72,7 @@ export async function startChronikNode(directory: string, properties: string): P
 /** Runs a command of this checkout's build, and returns its output. @throws Error if it exits with a nonzero code. */
 export async function runChronik(args: readonly string[], signal?: AbortSignal): Promise<string> {
   const [program, ...prefix] = findChronik(undefined);
-  return (await promisify(execFile)(program, [...prefix, ...args], { signal })).stdout;
+  return (await promisify(execFile)(program, [...prefix, ...args], { signal, maxBuffer: Infinity })).stdout;
 }
 
 /** Runs a client command against the cluster, and returns its output. Spaces separate the arguments. */

@@ -57,7 +57,8 @@ const HELP = `npm run verify clients -- [options]
 Related checks, each with its own --help:
   npm run verify clients -- security    TLS and authentication
   npm run verify clients -- schemas     Schema registry clients
-  npm run verify clients -- import      Migration from Apache Kafka`;
+  npm run verify clients -- import      Migration from Apache Kafka
+  npm run verify clients -- rollback    The return to Apache Kafka`;
 
 const { values: flags } = parseFlags(HELP, {
   options: {

@@ -50,7 +50,7 @@ export function findLosses(
   add(
     partitionsWhere(source, (partition, topic) => isTiered(topic, source, supplied) && startsLate(partition)),
     (list) => `INCOMPLETE: the oldest records of ${list} may exist only in Kafka's tiered storage`,
-    "Exclude tiered topics with --without, and copy them with MirrorMaker 2",
+    "Exclude tiered topics with --without, and copy them with chronik mirror",
   );
   if (!hasMetadata && source.topics.length === 0) {
     losses.push({ problem: "UNCHECKED: these directories contain no partitions", remedy: ADD_BROKERS });
