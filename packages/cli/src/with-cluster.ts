@@ -67,15 +67,12 @@ function finish(cluster: Cluster): void {
 }
 
 /** Creates a client from the flags, the environment and the properties file, in that order, without connecting. */
-export async function readConnection(
-  flags: ClusterFlags,
-  environment: NodeJS.ProcessEnv = process.env,
-): Promise<Connection> {
-  const config = await readClientConfig(flags, environment);
+export async function readConnection(flags: ClusterFlags): Promise<Connection> {
+  const config = await readClientConfig(flags, process.env);
   return { ...config, cluster: new Cluster(config.servers, config.settings) };
 }
 
-async function readClientConfig(
+export async function readClientConfig(
   flags: ClusterFlags,
   environment: NodeJS.ProcessEnv,
 ): Promise<Omit<Connection, "cluster">> {

@@ -258,6 +258,7 @@ describe("the command", () => {
     expect(await compareCommand(other.bootstrapServers, { ...flagsOf(first), json: true }, json)).toBe(1);
     expect(text.lines).toContain("  topics: and 2 more, which --json lists");
     expect(json.objects[0]!.differences).toHaveLength(12);
+    await expect(compareCommand(other.bootstrapServers, flagsOf(other), text)).rejects.toThrow("for both clusters");
     expect(other.requests({ api: "SaslHandshake" })).toEqual([]);
   });
 });

@@ -1,16 +1,11 @@
-import {
-  type ComparedPart,
-  type CompareOptions,
-  checkDistinctClusters,
-  compareClusters,
-  parseBootstrapServers,
-} from "@chronik/client";
+import { type ComparedPart, type CompareOptions, checkDistinctClusters, compareClusters } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 import { type RegistryFlags, registryUrlOf } from "../connection-options.ts";
 import { type JsonFlag, type Output, OutputClosed, printOutcome } from "../output.ts";
 import { findRegistryAt } from "../schemas/open-registry.ts";
 import { type Connection, readConnection } from "../with-cluster.ts";
 import { comparisonLines } from "./comparison-lines.ts";
+import { readOtherConnection } from "./other-connection.ts";
 import { ProgressLine } from "./progress-line.ts";
 
 export interface CompareFlags extends RegistryFlags, JsonFlag {
@@ -21,15 +16,9 @@ export interface CompareFlags extends RegistryFlags, JsonFlag {
   readonly records?: boolean;
 }
 
-/** The variables hold the first cluster's credentials, which must not reach the other cluster. */
-const NO_VARIABLES: NodeJS.ProcessEnv = {};
-
 export async function compareCommand(otherServers: string, flags: CompareFlags, output: Output): Promise<number> {
-  const servers = parseBootstrapServers(otherServers);
-  if (!servers.ok) throw new UsageError(`the other cluster's address is invalid: ${servers.problem}`);
   const first = await readConnection(flags);
-  const otherFlags = { bootstrapServer: servers.value, commandConfig: flags.otherCommandConfig ?? "" };
-  const other = await readConnection(otherFlags, NO_VARIABLES);
+  const other = await readOtherConnection(otherServers, flags.otherCommandConfig, first);
   const skip = [...(flags.skip ?? []), ...(flags.records === false ? (["records"] as const) : [])];
   const progress = new ProgressLine(flags);
   try {

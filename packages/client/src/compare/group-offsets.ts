@@ -8,7 +8,7 @@ import { findGroups, hasOfflineGroups, type ListedGroup } from "../groups/groups
 import { readShareOffsets } from "../share/admin-offsets.ts";
 import { keyOf } from "../topics/partitions.ts";
 import { unlessUnsupported } from "../unsupported.ts";
-import { type Both, mapBoth, type PartReport, readBoth, SIDES } from "./comparison.ts";
+import { type Both, mapBoth, type PartReport, readBoth, SIDES, type Side } from "./comparison.ts";
 import { forEachConcurrently } from "./concurrently.ts";
 
 export async function compareGroups(
@@ -16,14 +16,20 @@ export async function compareGroups(
   includesTopic: (topic: string) => boolean,
   report: PartReport,
 ): Promise<void> {
+  const incomplete = new Set<Side>();
   const groups = await readBoth(clusters, async (cluster, side) => {
     const omission = await withRetries(() => findOmission(cluster));
-    if (omission !== null) report.addUnchecked("unlisted groups", `the ${side} cluster ${omission}`);
+    if (omission !== null) {
+      incomplete.add(side);
+      report.addUnchecked("unlisted groups", `the ${side} cluster ${omission}`);
+    }
     return new Map((await findGroups(cluster)).map((group) => [group.groupId, group]));
   });
   await forEachConcurrently(new Set([...groups.first.keys(), ...groups.other.keys()]), (id) => {
     const listed = mapBoth(groups, (own) => own.get(id));
     return report.attempt(`group ${id}`, async () => {
+      const hiding = SIDES.find((side) => listed[side] === undefined && incomplete.has(side));
+      if (hiding !== undefined) return report.addUnchecked(`group ${id}`, `the ${hiding} cluster does not list it`);
       const sharing = SIDES.filter((side) => listed[side]?.groupType === "share");
       if (sharing.length === 1 && (listed.first === undefined || listed.other === undefined)) {
         return report.addNote(`share group ${id}`, `not compared, because only the ${sharing[0]} cluster has it`);
