@@ -1,3 +1,5 @@
+/** @module-tag long */
+
 import { gzipSync } from "node:zlib";
 import { compareCommand } from "@chronik/cli/client-commands";
 import {
