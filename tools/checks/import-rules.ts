@@ -43,6 +43,7 @@ const brokerLayers = [
   "nodejs",
   "inspect",
   "node",
+  "mirror",
   "schema-log",
   "queues",
   "schedule",

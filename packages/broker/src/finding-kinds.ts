@@ -5,7 +5,16 @@
 
 export interface FindingDefinition {
   /** The section of the health reference. */
-  readonly group: "corruption" | "disks" | "nodes" | "replication" | "settings" | "queues" | "backup" | "unchecked";
+  readonly group:
+    | "corruption"
+    | "disks"
+    | "nodes"
+    | "replication"
+    | "settings"
+    | "queues"
+    | "backup"
+    | "mirrors"
+    | "unchecked";
   /** A problem makes the cluster unhealthy, and a note does not. With `problemIf`, the rule decides for each finding. */
   readonly severity: "problem" | "note" | { readonly problemIf: string };
   /** Markdown, with links relative to the health reference. */
@@ -346,6 +355,48 @@ export const FINDING_DEFINITIONS = {
       "A node cannot read [tiered](../operations/tiered-storage.md) records, or a follower without access to the " +
       "store stopped tiering at the last retention check.",
     remedy: "Restore the access, or [repair the lost object](../operations/tiered-storage.md#repair-a-lost-object).",
+  },
+  stoppedMirror: {
+    group: "mirrors",
+    severity: "problem",
+    meaning: "A mirror topic cannot stay a true copy of its source, or `chronik mirror stop` was run.",
+    remedy: "Delete the topic to copy it again, or promote it with `--force`. Resume with `chronik mirror start`.",
+  },
+  failingMirror: {
+    group: "mirrors",
+    severity: "problem",
+    meaning: "A node has been unable to copy a partition for 30 seconds.",
+    remedy: "Resolve the cause that it names. The mirror then continues.",
+  },
+  mirrorLag: {
+    group: "mirrors",
+    severity: "problem",
+    meaning: "The records or the group offsets of a mirror are more than a minute behind the source.",
+    remedy: "End an open transaction at the source, or raise the rate limit.",
+  },
+  incompleteMirror: {
+    group: "mirrors",
+    severity: "problem",
+    meaning: "A topic, the ACLs, the quotas or the offsets of a group should be mirrored, and cannot be.",
+    remedy: "Resolve the cause that it names, or leave that part out with `chronik mirror start`.",
+  },
+  lateMirrorWrite: {
+    group: "mirrors",
+    severity: "problem",
+    meaning: "The source has records of a promoted topic that this cluster lacks.",
+    remedy: "Move the remaining producers, copy the records that you need, and run `chronik mirror stop`.",
+  },
+  overtakenMirror: {
+    group: "mirrors",
+    severity: "note",
+    meaning: "Within the last hour, the source deleted records before they were copied.",
+    remedy: "If consumers here need every record, raise the source's retention.",
+  },
+  mirror: {
+    group: "mirrors",
+    severity: "note",
+    meaning: "The cluster follows another one, and its mirror topics are read-only.",
+    remedy: "None. `chronik mirror status` shows the details.",
   },
 } as const satisfies Record<string, FindingDefinition>;
 

@@ -44,7 +44,7 @@ export { FINDING_DEFINITIONS, type FindingDefinition } from "./finding-kinds.ts"
 export { OffsetsReplay, type ReplayedTopic, ShareStateReplay } from "./groups/restore/progress-replay.ts";
 export { RevivedOffsets } from "./groups/revived-offsets.ts";
 export { checkVoters, toleratedFailures } from "./health/quorum-rules.ts";
-export { LEADER_EPOCH_GAP, SCHEMA_ID_GAP } from "./inspect/advance-counters.ts";
+export { LEADER_EPOCH_GAP } from "./inspect/advance-counters.ts";
 export { decodeBackupImage, encodeBackupImage } from "./inspect/backup-image.ts";
 export { configurationRisks, expectedAcls } from "./inspect/configuration-risks.ts";
 export { DroppedBatches, type RestoredMarker, type UndecidedMarker } from "./inspect/dropped-batches.ts";
@@ -80,11 +80,12 @@ export { firstLostOffset } from "./metadata/log-losses.ts";
 export { findOpenedListener } from "./metadata/open-listeners.ts";
 export { queueGroups } from "./metadata/queues.ts";
 export { scheduleSource, scheduleTarget } from "./metadata/schedule-topics.ts";
-export { schemaHistoryOf } from "./metadata/schema-ids.ts";
+export { SCHEMA_ID_GAP, schemaHistoryOf } from "./metadata/schema-ids.ts";
 export { STATEMENT } from "./metadata/shared-settings.ts";
 export { isTiered } from "./metadata/tiered-storage.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
+export type { MirrorSource, SourceConnection } from "./mirror/ports.ts";
 export type { NodeAssembly } from "./node/assembly.ts";
 export { assemblyOf } from "./node/broker-node.ts";
 export { DirectoryFormat } from "./node/directory-format.ts";
@@ -108,6 +109,14 @@ export { whyLinkIsEmpty } from "./nodejs/linked-journals.ts";
 export { clientHostOf, SocketConnection } from "./nodejs/socket-connection.ts";
 export { runBatchJob } from "./partitions/compaction/batch-job.ts";
 export { SEGMENT_SHARE, volumeSizeOf } from "./partitions/index.ts";
+export {
+  appendCopies,
+  type Batch,
+  batchOf,
+  endOffsetOf,
+  inRuns,
+  OFFSETS_PER_BATCH_MAX,
+} from "./partitions/replica/append/copied-batches.ts";
 export { emptyBatch, neutralMarker } from "./partitions/replica/log/batch-framing.ts";
 export { hasRemovedTombstones } from "./partitions/replica/log/removed-tombstones.ts";
 export type { Partition } from "./partitions/replica/partition.ts";

@@ -3,7 +3,7 @@
  * a `Cluster` and add discovery, retries and error messages.
  */
 
-export { partitionOf } from "@chronik/kafka-protocol/internal";
+export { AbortedTransactions, partitionOf } from "@chronik/kafka-protocol/internal";
 // ACLs, quotas, delegation tokens and users.
 export * from "./access/acl.ts";
 export { addAcls, listAcls, removeAcls } from "./access/acls.ts";
@@ -140,7 +140,6 @@ export {
 } from "./reassignments/replica-findings.ts";
 export { MoveThrottle } from "./reassignments/throttle.ts";
 // Producing and consuming.
-export { AbortedTransactions } from "./records/aborted-transactions.ts";
 export {
   type ConsumedRecord,
   PartitionReader,

@@ -9,6 +9,7 @@ export * from "./config/redrive-progress.ts";
 export * from "./config/scheduling.ts";
 export { THROTTLE_MARKER } from "./config/throttle-marker.ts";
 export * from "./operations/index.ts";
+export { AbortedTransactions } from "./records/aborted-transactions.ts";
 export {
   crcOfWholeBatch,
   OFFSET_ATTRIBUTES,

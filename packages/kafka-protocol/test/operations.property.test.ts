@@ -23,6 +23,10 @@ test("each operation keeps its key and its name", () => {
     "20014 RemoveJobs",
     "20015 InitializeShareState",
     "20016 DescribeOffsetGaps",
+    "20017 StartMirror",
+    "20018 DescribeMirror",
+    "20019 PromoteMirror",
+    "20020 StopMirror",
   ]);
 });
 

@@ -36,6 +36,7 @@ import {
 } from "./listener-addresses.ts";
 import { type MemoryShares, memoryLimits, memoryShares } from "./memory-shares.ts";
 import type { MergedSettings } from "./merge.ts";
+import { type MirrorConfig, resolveMirror } from "./mirror.ts";
 import { isOwnAddress } from "./own-address.ts";
 import { SettingsParser } from "./parse-settings.ts";
 import { singleRoleProblem } from "./roles.ts";
@@ -74,6 +75,8 @@ export interface NodeConfig {
   readonly schemaRegistry: SchemaRegistryConfig | null;
   /** Null if disabled. */
   readonly backup: BackupConfig | null;
+  /** Null if the node has no source to mirror. */
+  readonly mirror: MirrorConfig | null;
   /** `remote.fetch.cache.bytes`, which a restored node needs even without a backup. */
   readonly remoteCacheBytes: number;
   /** The sizes that follow the memory limit. */
@@ -145,6 +148,7 @@ export function resolveNodeConfig(
   const access = resolveAccess(values, { parser, workingDir, listeners, settings: all });
   const schemaRegistry = listeners ? resolveSchemaRegistry(values, { parser, listeners, settings: all }) : null;
   const backup = resolveBackup(values, parser);
+  const mirror = resolveMirror(values, parser, workingDir);
   checkAcls(values, parser);
   const identities = resolveIdentities(values, parser, { workingDir, dataDir, joins });
   parser.checkPrefixed(prefixed);
@@ -160,7 +164,7 @@ export function resolveNodeConfig(
     return { config: undefined, problems, warnings };
   }
   const resolved = { values, settings, kept, prefixed, voters, joins, listeners, dataDir, workingDir, identities };
-  const remote = { backup, remoteCacheBytes: values["remote.fetch.cache.bytes"] };
+  const remote = { backup, mirror, remoteCacheBytes: values["remote.fetch.cache.bytes"] };
   const config = {
     clusterId,
     access,
@@ -282,7 +286,7 @@ function assemble(
   resolved: Resolved,
 ): Omit<
   NodeConfig,
-  "clusterId" | "access" | "schemaRegistry" | "backup" | "remoteCacheBytes" | "memory" | "networkThreads"
+  "clusterId" | "access" | "schemaRegistry" | "backup" | "mirror" | "remoteCacheBytes" | "memory" | "networkThreads"
 > {
   const { values, settings, kept, prefixed, bootstrapServers, listeners, dataDir, identities } = resolved;
   const nodeId = values["node.id"];

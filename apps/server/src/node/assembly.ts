@@ -12,6 +12,7 @@ import { onViolation } from "@chronik/wal/internal";
 import { nodeAllocate, nodeBufferPool } from "@chronik/wal/internal/node";
 import { openFilesLimit } from "../adapters/file-limit.ts";
 import { type HeldPort, type HeldPorts, holdPort } from "../adapters/held-port.ts";
+import { mirrorSource } from "../adapters/mirror-source.ts";
 import { NetworkThreads } from "../adapters/network/network-threads.ts";
 import { immediately, oneAtATime } from "../adapters/threads/job-gate.ts";
 import { compactionThread, recompressionThread, recordsThreads } from "../adapters/threads/threads.ts";
@@ -295,6 +296,7 @@ export class Assembly {
       createBackup:
         backup === null ? undefined : (host) => new Backup(host, { ...backup, ...memory.backup, store, place }),
       createTierReader: (host) => new BorrowingReader(host, { store, place, cacheBytes: config.remoteCacheBytes }),
+      mirrorSource: config.mirror === null ? undefined : mirrorSource(config.mirror),
       onFatal: (error) => onFatal(journal?.lostError(error) ?? error),
       onForgotten,
     });

@@ -1,3 +1,4 @@
+import { endOffsetOf } from "@chronik/broker/internal";
 import { encodeBatch } from "@chronik/kafka-protocol";
 import { ManualTime } from "@chronik/testkit";
 import { sleep, type Task, wait } from "@chronik/wal/internal";
@@ -8,7 +9,7 @@ import { backupScope } from "../task-errors.ts";
 import { MemoryStore } from "../testing/memory-store.ts";
 import type { Bucket } from "./bucket.ts";
 import { emptyChain, type Span } from "./chain.ts";
-import { ChainReader, endOffsetOf, filler, mapChains } from "./chain-reader.ts";
+import { ChainReader, filler, mapChains } from "./chain-reader.ts";
 
 const run = <Value>(task: Task<Value>) =>
   new Promise<Value | Error>((done) => backupScope(nodeTimers).runCatching(task, done));

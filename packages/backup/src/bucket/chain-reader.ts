@@ -1,5 +1,13 @@
-import { emptyBatch, hasRemovedTombstones, neutralMarker } from "@chronik/broker/internal";
-import { type BatchHeader, NO_PRODUCER_ID, readBatches, readBatchHeader } from "@chronik/kafka-protocol";
+import {
+  type Batch,
+  batchOf,
+  emptyBatch,
+  endOffsetOf,
+  hasRemovedTombstones,
+  neutralMarker,
+  OFFSETS_PER_BATCH_MAX,
+} from "@chronik/broker/internal";
+import { NO_PRODUCER_ID, readBatches } from "@chronik/kafka-protocol";
 import { fork, mapTasks, type Task } from "@chronik/wal/internal";
 import { BackupError, isDamage } from "../error.ts";
 import { attempt } from "../task-errors.ts";
@@ -11,17 +19,6 @@ import { isIndexPage, isUnreadable, rebuildIndexPage } from "./segment.ts";
 const AHEAD_BYTES = 16 * 1024 * 1024;
 const AHEAD_SPANS = 16;
 const CHAINS_AT_ONCE = 8;
-/** The largest range that one batch can cover. */
-const OFFSETS_PER_BATCH_MAX = 2 ** 31 - 1;
-
-export interface Batch {
-  readonly header: BatchHeader;
-  readonly bytes: Uint8Array;
-}
-
-export function endOffsetOf({ baseOffset, lastOffsetDelta }: BatchHeader): number {
-  return baseOffset + lastOffsetDelta + 1;
-}
 
 /** Reads a span, and adds its offsets to the error if it is damaged. */
 export function* readSpan(bucket: Bucket, span: Span): Task<Uint8Array> {
@@ -193,9 +190,4 @@ export function gapBatches(logEndOffset: number, endOffset: number, timestamp: n
 /** Returns a chain of the spans, for a {@link ChainReader}. */
 export function chainOfSpans(spans: readonly Span[]): Chain {
   return { ...emptyChain(spans[0]?.baseOffset ?? 0), endOffset: spans.at(-1)?.endOffset ?? 0, spans };
-}
-
-/** @param bytes One valid batch. */
-export function batchOf(bytes: Uint8Array): Batch {
-  return { header: (readBatchHeader(bytes) as { header: BatchHeader }).header, bytes };
 }

@@ -1,10 +1,10 @@
 /** Finds other copies of the records of a damaged span. */
-import { firstLostOffset, type PartitionImage } from "@chronik/broker/internal";
+import { endOffsetOf, firstLostOffset, type PartitionImage } from "@chronik/broker/internal";
 import type { Task } from "@chronik/wal/internal";
 import { type Bucket, dataKey, isSegment, sourceOfObject } from "../bucket/bucket.ts";
 import { listPoints } from "../bucket/catalog.ts";
 import { type Chain, clip, type Span, stableOffsetOf } from "../bucket/chain.ts";
-import { batchesOf, ChainReader, chainOfSpans, endOffsetOf } from "../bucket/chain-reader.ts";
+import { batchesOf, ChainReader, chainOfSpans } from "../bucket/chain-reader.ts";
 import { chainKey, Point } from "../bucket/point.ts";
 import { isUnreadable, type OffsetSpan, parseSegmentKey, segmentDirectory } from "../bucket/segment.ts";
 import { abortsIn } from "../bucket/transactions.ts";

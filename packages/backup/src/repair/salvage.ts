@@ -1,4 +1,6 @@
 /** Recovers the intact batches of a damaged block or segment. Each batch has a checksum of its own. */
+
+import { type Batch, batchOf, endOffsetOf } from "@chronik/broker/internal";
 import {
   isControlBatch,
   isTransactionalBatch,
@@ -8,7 +10,6 @@ import {
 } from "@chronik/kafka-protocol";
 import { nextTurn, type Task } from "@chronik/wal/internal";
 import type { Abort } from "../bucket/chain.ts";
-import { type Batch, batchOf, endOffsetOf } from "../bucket/chain-reader.ts";
 import type { OffsetSpan } from "../bucket/segment.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
 

@@ -1,4 +1,5 @@
 import { kafkaBatchFraming } from "@chronik/broker";
+import { type Batch, batchOf, endOffsetOf } from "@chronik/broker/internal";
 import { AdoptedProducers } from "@chronik/broker/recovery";
 import {
   encodeBatch,
@@ -21,7 +22,7 @@ import {
 } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
-import { type AheadFactor, type Batch, batchOf, ChainReader, endOffsetOf, gapBatches } from "../bucket/chain-reader.ts";
+import { type AheadFactor, ChainReader, gapBatches } from "../bucket/chain-reader.ts";
 import { withoutProducers } from "./without-producers.ts";
 
 /** Relative offsets within a segment are signed 32-bit integers. */

@@ -5,17 +5,15 @@
  *
  * The result depends only on the source, so any leader can continue at its log end.
  */
-import type { Partition } from "@chronik/broker/internal";
+import { appendCopies, type Batch, inRuns, type Partition } from "@chronik/broker/internal";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { type Task, wait } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Abort, Chain } from "../bucket/chain.ts";
-import { type Batch, ChainReader, fillers } from "../bucket/chain-reader.ts";
+import { ChainReader, fillers } from "../bucket/chain-reader.ts";
 import { type BackupError, rejected } from "../error.ts";
 import { withoutProducers } from "./without-producers.ts";
 
-/** Limits of what is appended before its commit is awaited. */
-const PORTION = { bytes: 1024 * 1024, batches: 500 };
 const NO_DEADLINE = { acks: "all", deadlineMs: Number.POSITIVE_INFINITY } as const;
 
 export interface FillSource {
@@ -65,17 +63,9 @@ function* skipTo(partition: Partition, offset: number): Task {
 
 /** Appends batches that continue the log, and waits until they are committed. */
 export function* append(partition: Partition, batches: readonly Batch[]): Task {
-  for (let at = 0; at < batches.length;) {
-    for (let bytes = 0, count = 0; at < batches.length && bytes < PORTION.bytes && count < PORTION.batches; count++) {
-      const { header, bytes: batch } = batches[at++]!;
-      if (header.baseOffset !== partition.replica.logEndOffset) throw rejected("the log has changed");
-      const { maxTimestamp, lastOffsetDelta, producerId, producerEpoch, baseSequence } = header;
-      const producer = { producerId, producerEpoch, baseSequence, origin: "restore" } as const;
-      const appended = { bytes: batch, recordCount: lastOffsetDelta + 1, maxTimestamp, ...producer };
-      const outcome = partition.append(appended, NO_DEADLINE, () => {});
-      if (outcome.kind === "refused") throw failure(outcome.error);
-      bytes += batch.length;
-    }
+  for (const run of inRuns(batches)) {
+    const error = failure(appendCopies(partition, run));
+    if (error !== undefined) throw error;
     yield* wait((done) => partition.whenCommitted(partition.leadingEpoch!, (error) => done(failure(error))));
   }
 }

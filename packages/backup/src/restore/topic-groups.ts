@@ -1,5 +1,6 @@
 /** Reads the state of a topic's groups from a restore point, and writes it to the running cluster. */
 import {
+  type Batch,
   type GroupProgress,
   type MetadataImage,
   OFFSETS_TOPIC,
@@ -14,7 +15,7 @@ import { type Decompression, errorCodes, errorInfo } from "@chronik/kafka-protoc
 import { mapTasks, nextTurn, rethrowViolation, sleep, type Task, wait } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
-import { type Batch, ChainReader } from "../bucket/chain-reader.ts";
+import { ChainReader } from "../bucket/chain-reader.ts";
 import { chainKey, type Point } from "../bucket/point.ts";
 import { BackupError, isDamage, rejected, unavailable } from "../error.ts";
 import type { BackupNode } from "../node.ts";

@@ -6,6 +6,8 @@
  * in the target's backup. A batch that is not found there is sent again.
  */
 import {
+  type Batch,
+  batchOf,
   encodeOutbox,
   type OutboxBatch,
   outboxIn,
@@ -22,7 +24,7 @@ import { nextTurn, rethrowViolation, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { listPoints } from "../bucket/catalog.ts";
 import type { Chain, Span } from "../bucket/chain.ts";
-import { type Batch, batchesOf, batchOf, readPage, readSpan } from "../bucket/chain-reader.ts";
+import { batchesOf, readPage, readSpan } from "../bucket/chain-reader.ts";
 import { chainKey, Point } from "../bucket/point.ts";
 import { BackupError, isDamage } from "../error.ts";
 import type { BackupNode } from "../node.ts";

@@ -1,5 +1,6 @@
 /** The rules that keep a restore from losing or repeating scheduled jobs. */
 import {
+  type Batch,
   type MetadataImage,
   scheduleSource,
   scheduleTarget,
@@ -14,7 +15,6 @@ import {
   ProtocolError,
 } from "@chronik/kafka-protocol";
 import { SCHEDULE_HEADERS, SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
-import type { Batch } from "../bucket/chain-reader.ts";
 import { rejected } from "../error.ts";
 import type { RestoreTopicRequest } from "../messages.ts";
 

@@ -1,8 +1,8 @@
-import { neutralMarker } from "@chronik/broker/internal";
+import { type Batch, batchOf, endOffsetOf, neutralMarker } from "@chronik/broker/internal";
 import { type BatchHeader, isControlBatch, isTransactionalBatch, NO_PRODUCER_ID } from "@chronik/kafka-protocol";
 import { removeProducer } from "@chronik/kafka-protocol/internal";
 import type { Abort, Span } from "../bucket/chain.ts";
-import { type Batch, batchOf, endOffsetOf, filler } from "../bucket/chain-reader.ts";
+import { filler } from "../bucket/chain-reader.ts";
 import { abortsIn } from "../bucket/transactions.ts";
 
 /**

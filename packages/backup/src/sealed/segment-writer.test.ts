@@ -1,8 +1,9 @@
+import { batchOf } from "@chronik/broker/internal";
 import { ManualTime } from "@chronik/testkit";
 import { expect, it } from "vitest";
 import { Bucket } from "../bucket/bucket.ts";
 import { clip, type Span } from "../bucket/chain.ts";
-import { batchOf, readStoredPage } from "../bucket/chain-reader.ts";
+import { readStoredPage } from "../bucket/chain-reader.ts";
 import { isIndexPage, parseSegmentKey } from "../bucket/segment.ts";
 import { MemoryStore } from "../testing/memory-store.ts";
 import { batchAt, offsetsBetween, readValues, type SealOptions, seal } from "../testing/segments.ts";

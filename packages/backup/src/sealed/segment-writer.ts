@@ -1,8 +1,9 @@
+import { type Batch, endOffsetOf } from "@chronik/broker/internal";
 import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { assert, fork, type Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import { type Abort, encodePage, pageOf, type Span } from "../bucket/chain.ts";
-import { type Batch, endOffsetOf, readStoredPage } from "../bucket/chain-reader.ts";
+import { readStoredPage } from "../bucket/chain-reader.ts";
 import { encodeHeader, HEADER_BYTES, isIndexPage, isUnreadable, type OffsetSpan } from "../bucket/segment.ts";
 import type { Tuning } from "../settings.ts";
 import { unlessDamaged } from "../task-errors.ts";

@@ -1,8 +1,9 @@
+import { batchOf } from "@chronik/broker/internal";
 import { decodeRecords, encodeBatch } from "@chronik/kafka-protocol";
 import type { Task } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Span } from "../bucket/chain.ts";
-import { batchOf, ChainReader, chainOfSpans } from "../bucket/chain-reader.ts";
+import { ChainReader, chainOfSpans } from "../bucket/chain-reader.ts";
 import { segmentDirectory, segmentKey } from "../bucket/segment.ts";
 import { isDamage } from "../error.ts";
 import { blocksOf, SegmentWriter } from "../sealed/segment-writer.ts";

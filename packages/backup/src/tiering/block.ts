@@ -1,8 +1,8 @@
 import type { RemoteBatches } from "@chronik/broker/internal";
+import { batchOf, endOffsetOf } from "@chronik/broker/internal";
 import { readBatches } from "@chronik/kafka-protocol";
 import { nextTurn, type Task } from "@chronik/wal/internal";
 import type { Abort, Span } from "../bucket/chain.ts";
-import { batchOf, endOffsetOf } from "../bucket/chain-reader.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
 
 const BATCHES_PER_TURN = 2000;

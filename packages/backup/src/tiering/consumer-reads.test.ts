@@ -1,9 +1,9 @@
 import type { Partition, RemoteFetch } from "@chronik/broker/internal";
+import { batchOf } from "@chronik/broker/internal";
 import { ManualTime } from "@chronik/testkit";
 import { mapTasks, sleep, type Task, wait } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { Bucket } from "../bucket/bucket.ts";
-import { batchOf } from "../bucket/chain-reader.ts";
 import type { BackupNode } from "../node.ts";
 import { backupScope } from "../task-errors.ts";
 import { MemoryStore } from "../testing/memory-store.ts";

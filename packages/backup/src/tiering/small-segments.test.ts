@@ -1,11 +1,11 @@
 import type { RemoteBatches } from "@chronik/broker/internal";
+import { batchOf } from "@chronik/broker/internal";
 import { encodeBatch, readBatches } from "@chronik/kafka-protocol";
 import { ManualTime } from "@chronik/testkit";
 import type { Task } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { Bucket, emptyStats } from "../bucket/bucket.ts";
 import type { Abort, Span } from "../bucket/chain.ts";
-import { batchOf } from "../bucket/chain-reader.ts";
 import { HEADER_BYTES, segmentDirectory, segmentKey } from "../bucket/segment.ts";
 import { encodeSealed } from "../sealed/sealed-index.ts";
 import { blocksOf, SegmentWriter } from "../sealed/segment-writer.ts";

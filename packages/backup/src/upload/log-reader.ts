@@ -1,4 +1,4 @@
-import { hasRemovedTombstones, type Partition } from "@chronik/broker/internal";
+import { endOffsetOf, hasRemovedTombstones, type Partition } from "@chronik/broker/internal";
 import { crc32c, crc32cConcat } from "@chronik/crc32c";
 import { readBatches } from "@chronik/kafka-protocol";
 import { OFFSET_ATTRIBUTES } from "@chronik/kafka-protocol/internal";
@@ -6,7 +6,6 @@ import { type BufferOwner, type LoadedPart, OffsetOutOfRangeError, type ReadRang
 import { nextTurn, type Task, wait } from "@chronik/wal/internal";
 import type { Bucket } from "../bucket/bucket.ts";
 import type { Chain } from "../bucket/chain.ts";
-import { endOffsetOf } from "../bucket/chain-reader.ts";
 import { TransactionScan } from "../bucket/transactions.ts";
 import { REPAIR_ADVICE } from "../messages.ts";
 import type { BackupNode } from "../node.ts";

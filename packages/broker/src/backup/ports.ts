@@ -34,6 +34,8 @@ export interface GroupProgress {
   readonly groupId: string;
   readonly isShareGroup: boolean;
   readonly partitions: readonly PartitionProgress[];
+  /** For a mirror topic, the time at which its source had these offsets. Default: −1, for a restore. */
+  readonly mirroredAtMs?: number;
 }
 
 /** What a node offers to its {@link BackupService}. It has no stability guarantee. */

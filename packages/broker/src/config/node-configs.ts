@@ -24,6 +24,7 @@ import { GROUP_LIMIT_CONFIGS } from "./group-configs.ts";
 import { FINALIZE_DELAY_MS } from "./hold-config.ts";
 import { IDENTITY_CONFIGS } from "./identity-configs.ts";
 import { KEPT_NODE_CONFIGS } from "./kept-node-configs.ts";
+import { MIRROR_CONFIGS } from "./mirror-configs.ts";
 import { QUOTA_CONFIGS } from "./quota-configs.ts";
 import { SASL_CONFIGS } from "./sasl-configs.ts";
 import { SCHEMA_REGISTRY_CONFIGS } from "./schema-registry-configs.ts";
@@ -595,6 +596,7 @@ export const NODE_CONFIGS = {
   ...ACCESS_CONFIGS,
   ...SCHEMA_REGISTRY_CONFIGS,
   ...BACKUP_CONFIGS,
+  ...MIRROR_CONFIGS,
   ...IDENTITY_CONFIGS,
 } as const;
 

@@ -297,14 +297,18 @@ export class GroupCoordinator {
 
   /** See `BackupHost.restoreGroup`. */
   restore(topicId: string, progress: GroupProgress, respond: (error: number) => void): void {
-    const { groupId, isShareGroup, partitions } = progress;
+    const { groupId, isShareGroup, partitions, mirroredAtMs = -1 } = progress;
     const topic = this.topics.nameOf(topicId);
-    // This node's metadata is behind, or the request of a former controller has arrived after the end of the restore.
-    if (topic === undefined || !this.topics.isRestoring?.(topic)) return respond(errorCodes.UNKNOWN_TOPIC_ID);
+    const isMirrored = mirroredAtMs >= 0;
+    // This node's metadata is behind, or the request of a former controller has arrived after the end of the copy.
+    if (topic === undefined || !this.topics[isMirrored ? "isMirror" : "isRestoring"]?.(topic)) {
+      return respond(errorCodes.UNKNOWN_TOPIC_ID);
+    }
     const shard = this.#runtime.shardOf(groupId);
     if (typeof shard === "number") return respond(shard);
     if (!isShareGroup) {
       if (shard.shareGroups.has(groupId)) respond(errorCodes.GROUP_ID_NOT_FOUND);
+      else if (isMirrored) shard.restoredOffsets.mirror(topicId, { ...progress, mirroredAtMs }, respond);
       else shard.restoredOffsets.write(topicId, progress, respond);
       return;
     }

@@ -35,6 +35,8 @@ export interface CommittedOffset {
   readonly leaderEpoch: number;
   /** The leader epoch of the partition's last loss of records before this commit; absent if there was none. */
   readonly lossEpoch?: number;
+  /** Present if a mirror has copied the offset: the time at which its source had it. */
+  readonly mirroredAtMs?: number;
   readonly metadata: string;
   /** Wall-clock time. */
   readonly commitTimestampMs: number;

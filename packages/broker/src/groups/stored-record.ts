@@ -52,6 +52,7 @@ const offsetValue = new VersionedCodec({
     lossEpoch: int32({ versions: "4+", tag: 10_000, default: -1 }),
     // The version with an expiry time has no tagged fields.
     taggedExpireTimestamp: int64({ versions: "4+", tag: 10_001, default: -1 }),
+    mirroredAtMs: int64({ versions: "4+", tag: 10_002, default: -1 }),
   },
 });
 
@@ -146,6 +147,7 @@ function encodeOffset(committed: CommittedOffset): Uint8Array {
     commitTimestamp: committed.commitTimestampMs,
     expireTimestamp: committed.expireTimestampMs,
     topicId: committed.topicId,
+    mirroredAtMs: committed.mirroredAtMs ?? -1,
   };
   const { lossEpoch } = committed;
   if (lossEpoch === undefined) {
@@ -167,5 +169,6 @@ function decodeOffset(bytes: Uint8Array): CommittedOffset {
     commitTimestampMs: value.commitTimestamp,
     expireTimestampMs: value.lossEpoch < 0 ? value.expireTimestamp : value.taggedExpireTimestamp,
     ...(value.lossEpoch >= 0 && { lossEpoch: value.lossEpoch }),
+    ...(value.mirroredAtMs >= 0 && { mirroredAtMs: value.mirroredAtMs }),
   };
 }

@@ -21,6 +21,8 @@ export interface TopicNames {
   deleted?(): ReadonlyMap<string, readonly TopicImage[]>;
   /** Whether the topic is being restored together with the progress of its groups. Default: false. */
   isRestoring?(topic: string): boolean;
+  /** Whether the topic is a read-only mirror. Default: false. */
+  isMirror?(topic: string): boolean;
   /** Changes when topics are created or deleted. */
   readonly version: unknown;
 }
@@ -58,6 +60,10 @@ export class ImageTopicNames implements TopicNames {
 
   isRestoring(topic: string): boolean {
     return isRestoringGroups(topicNamed(this.#image(), topic));
+  }
+
+  isMirror(topic: string): boolean {
+    return topicNamed(this.#image(), topic)?.mirror !== undefined;
   }
 
   get version(): unknown {

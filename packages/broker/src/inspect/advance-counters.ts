@@ -4,7 +4,7 @@
  */
 
 import type { MetadataImage } from "../metadata/index.ts";
-import { INDEX_GAP, mapPartitions } from "../metadata/index.ts";
+import { applyStopMirrorTopics, INDEX_GAP, mapPartitions, SCHEMA_ID_GAP } from "../metadata/index.ts";
 
 /**
  * Number of leader epochs that a recovery or an import skips. Epochs are 32-bit integers, which allows 20,000 such
@@ -13,12 +13,17 @@ import { INDEX_GAP, mapPartitions } from "../metadata/index.ts";
 export const LEADER_EPOCH_GAP = 100_000;
 /** Protects metadata from before 0.2, whose producer ids do not follow the clock. */
 const PRODUCER_ID_GAP = 2 ** 32;
-/** The records of the schemas that were registered in the lost part may be lost too. */
-export const SCHEMA_ID_GAP = 100_000;
 
 /** Returns the image with advanced counters. `lastIndex` is the index of the last entry in the metadata log. */
 export function advanceCounters(image: MetadataImage, lastIndex: number): MetadataImage {
-  const advanced = mapPartitions(image, (partition) => ({
+  // The lost part may have promoted a mirror topic, whose own records would then be mixed with those of the source.
+  const reason = "this cluster's metadata was recovered, and may be outdated";
+  const stopped = applyStopMirrorTopics(image, {
+    kind: "stopMirrorTopics",
+    topicIds: [...image.topics.keys()],
+    reason,
+  });
+  const advanced = mapPartitions(stopped.image, (partition) => ({
     ...partition,
     leaderEpoch: partition.leaderEpoch + LEADER_EPOCH_GAP,
     // Every log entry can change a partition once.

@@ -12,6 +12,7 @@ import {
   sharesSettings,
   storedTopics,
   targetReplicas,
+  withoutMirror,
   withStoredTopics,
 } from "../metadata/index.ts";
 
@@ -26,7 +27,8 @@ export function encodeBackupImage(image: MetadataImage): Uint8Array {
   if (sharesSettings(image) && requireCredentials(image)) sharedSettings.set(REQUIRES_CREDENTIALS, "true");
   const defaults = clusterDefaults(image);
   const topics = Array.from(storedTopics(image), (topic) => ({
-    ...topic,
+    // A restored cluster does not resume mirroring.
+    ...withoutMirror(topic),
     partitions: topic.partitions.map(withoutNodes),
   }));
   const stored = {
@@ -35,7 +37,7 @@ export function encodeBackupImage(image: MetadataImage): Uint8Array {
     nextProducerId,
     groupConfigs,
     ...(clientMetrics && { clientMetrics }),
-    access,
+    access: { ...access, mirrored: EMPTY_IMAGE.access.mirrored },
     ...(sharedSettings.size > 0 && { sharedSettings }),
     nodeConfigs: new Map(defaults.size === 0 ? [] : [[ALL_NODES, defaults]]),
     ...(highestSchemaId !== undefined && { highestSchemaId }),

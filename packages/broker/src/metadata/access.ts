@@ -5,14 +5,15 @@ export type AccessImage = Readonly<Record<AccessKind, PersistentMap<string>>>;
 
 export type AccessKind = (typeof ACCESS_KINDS)[number];
 
-/** The index of a kind is its number in the log and in snapshots. */
-export const ACCESS_KINDS = ["acls", "scramCredentials", "clientQuotas", "delegationTokens"] as const;
+/** The index of a kind is its number in the log and in snapshots. `mirrored` marks what a mirror has copied. */
+export const ACCESS_KINDS = ["acls", "scramCredentials", "clientQuotas", "delegationTokens", "mirrored"] as const;
 
 export const NO_ACCESS: AccessImage = {
   acls: PersistentMap.of(),
   scramCredentials: PersistentMap.of(),
   clientQuotas: PersistentMap.of(),
   delegationTokens: PersistentMap.of(),
+  mirrored: PersistentMap.of(),
 };
 
 export interface AccessChange {

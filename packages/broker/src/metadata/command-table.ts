@@ -46,6 +46,22 @@ import {
 import { LEVELS } from "./feature-level.ts";
 import type { chronik } from "./generated/metadata.js";
 import type { MetadataImage } from "./image.ts";
+import {
+  applyAlterMirror,
+  applyMirrorAccess,
+  applyRecordMirrorPositions,
+  applyStopMirrorTopics,
+  applyUpdateMirrorTopic,
+  mirrorViolation,
+} from "./mirror.ts";
+import {
+  readAlterMirror,
+  readPosition,
+  readUpdateMirrorTopic,
+  writeAlterMirror,
+  writePosition,
+  writeUpdateMirrorTopic,
+} from "./mirror-codec.ts";
 import { readRegisterNode, readSetDesiredRole, writeDesiredRole, writeRegisterNode } from "./node-codec.ts";
 import {
   readAlterReassignments,
@@ -135,7 +151,7 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applySetDisksStalled,
   },
   createTopic: {
-    level: ({ restoreGaps }) => (restoreGaps === undefined ? LEVELS.oldest : LEVELS.safeDefaults),
+    level: ({ restoreGaps, mirror }) => ((restoreGaps ?? mirror) === undefined ? LEVELS.oldest : LEVELS.safeDefaults),
     write: writeCreateTopic,
     read: readCreateTopic,
     apply: applyCreateTopic,
@@ -174,7 +190,10 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
   createPartitions: {
     write: writeCreatePartitions,
     read: readCreatePartitions,
-    apply: applyCreatePartitions,
+    apply(image, command) {
+      const topic = image.topics.get(command.topicId);
+      return topic?.mirror ? { image, result: mirrorViolation(topic.name) } : applyCreatePartitions(image, command);
+    },
   },
   alterReassignments: {
     write: writeAlterReassignments,
@@ -303,6 +322,53 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     write: ({ topicId }) => ({ topicId: writeTopicId(topicId) }),
     read: ({ topicId }) => ({ kind: "finishRestore", topicId: readTopicId(topicId) }),
     apply: applyFinishRestore,
+  },
+  alterMirror: {
+    level: () => LEVELS.safeDefaults,
+    write: writeAlterMirror,
+    read: readAlterMirror,
+    apply: applyAlterMirror,
+  },
+  updateMirrorTopic: {
+    level: () => LEVELS.safeDefaults,
+    write: writeUpdateMirrorTopic,
+    read: readUpdateMirrorTopic,
+    apply: applyUpdateMirrorTopic,
+  },
+  stopMirrorTopics: {
+    level: () => LEVELS.safeDefaults,
+    write: ({ topicIds, reason }) => ({ topicIds: topicIds.map(writeTopicId), reason }),
+    read: ({ topicIds, reason }) => ({
+      kind: "stopMirrorTopics",
+      topicIds: (topicIds ?? []).map(readTopicId),
+      reason: reason ?? "",
+    }),
+    apply: applyStopMirrorTopics,
+  },
+  recordMirrorPositions: {
+    level: () => LEVELS.safeDefaults,
+    write: ({ positions }) => ({
+      positions: positions.map((each) => ({ ...writePosition(each), topicId: writeTopicId(each.topicId) })),
+    }),
+    read: ({ positions }) => ({
+      kind: "recordMirrorPositions",
+      positions: (positions ?? []).map((each) => ({
+        ...readPosition(each),
+        topicId: readTopicId(each.topicId),
+        partition: each.partition ?? 0,
+      })),
+    }),
+    apply: applyRecordMirrorPositions,
+  },
+  mirrorAccess: {
+    level: () => LEVELS.safeDefaults,
+    write: ({ expected, changes }) => ({ expected, entries: changes.map(writeAccessChange) }),
+    read: ({ expected, entries }) => ({
+      kind: "mirrorAccess",
+      expected: expected ?? "",
+      changes: (entries ?? []).map(readAccessChange),
+    }),
+    apply: applyMirrorAccess,
   },
   advanceTieredStart: {
     write: ({ topicId, partition, leaderEpoch, offset }) => ({

@@ -1,7 +1,15 @@
 import type { NodeId } from "@chronik/raft-core";
 import type { Address } from "../ports.ts";
 import type { AccessChange } from "./access.ts";
-import type { DesiredRole, Endpoint, RestoreGap, SealedRecords, TopicId } from "./image.ts";
+import type {
+  DesiredRole,
+  Endpoint,
+  MirrorPosition,
+  RestoreGap,
+  SealedRecords,
+  TopicId,
+  TopicMirror,
+} from "./image.ts";
 
 /**
  * An entry of the metadata log. Every node applies it with the same deterministic function to the image produced by all
@@ -41,7 +49,12 @@ export type MetadataCommand =
   | SetFeatureLevel
   | AlterReassignments
   | CompleteReassignment
-  | OfferReplicas;
+  | OfferReplicas
+  | AlterMirror
+  | UpdateMirrorTopic
+  | StopMirrorTopics
+  | RecordMirrorPositions
+  | MirrorAccess;
 
 /** Registers a newly started process. Ends the leaderships of the previous incarnation. */
 export interface RegisterNode {
@@ -132,6 +145,8 @@ export interface CreateTopic {
   readonly internal?: true;
   /** See `TopicImage.restore`. */
   readonly restore?: string;
+  /** See `TopicImage.mirror`. Requires feature level `safeDefaults`. */
+  readonly mirror?: TopicMirror;
   /**
    * Lets a restored topic serve batches with the original's epochs, which clients compare with the leader's. Default: 0.
    */
@@ -454,6 +469,52 @@ export interface AcknowledgeLosses {
 export interface FinishRestore {
   readonly kind: "finishRestore";
   readonly topicId: TopicId;
+}
+
+/** Changes the entries of `MetadataImage.mirror`, and makes topics writable. */
+export interface AlterMirror {
+  readonly kind: "alterMirror";
+  /** Applies only if this is the current value of the entry `settings`; empty for none. */
+  readonly expected: string;
+  /** Whether to discard the existing entries first, and to treat the copied ACLs and quotas as this cluster's own. */
+  readonly replace: boolean;
+  /** An empty value removes an entry. */
+  readonly entries: CreateTopic["configs"];
+  readonly promoted: readonly TopicId[];
+  /** Raises the highest schema id by this much, because the source may have issued ids that were not copied. */
+  readonly skippedSchemaIds: number;
+}
+
+/** Gives a mirror topic the partitions and the configurations of its source. */
+export interface UpdateMirrorTopic {
+  readonly kind: "updateMirrorTopic";
+  readonly topicId: TopicId;
+  readonly partitionCount: number;
+  readonly placementSeed: number;
+  readonly overRacks?: true;
+  readonly configs: CreateTopic["configs"];
+  readonly keepsRecords: boolean;
+}
+
+/** Stops mirror topics for good. A topic that has already stopped keeps its reason. */
+export interface StopMirrorTopics {
+  readonly kind: "stopMirrorTopics";
+  readonly topicIds: readonly TopicId[];
+  readonly reason: string;
+}
+
+/** Each position applies only in its leader epoch, because another leader's log may have other records. */
+export interface RecordMirrorPositions {
+  readonly kind: "recordMirrorPositions";
+  readonly positions: readonly (MirrorPosition & { readonly topicId: TopicId; readonly partition: number })[];
+}
+
+/** Changes ACLs and quotas atomically, and remembers that they are the source's. An empty value stands for the key. */
+export interface MirrorAccess {
+  readonly kind: "mirrorAccess";
+  /** See {@link AlterMirror.expected}. */
+  readonly expected: string;
+  readonly changes: readonly AccessChange[];
 }
 
 export interface AllocateProducerIds {

@@ -63,6 +63,8 @@ export interface MetadataImage {
   readonly backupHead?: string;
   /** What the backup service remembers, by name, and which nodes have one (`backupMarkOf`). Absent if empty. */
   readonly backupNotes?: ReadonlyMap<string, string>;
+  /** The settings of the mirror and its promoted topics, which `mirror/settings.ts` interprets. Absent if empty. */
+  readonly mirror?: ReadonlyMap<string, string>;
 }
 
 export interface PendingRebalance {
@@ -150,8 +152,33 @@ export interface TopicImage {
   readonly internal?: true;
   /** Present while the backup service fills the topic, which clients cannot use until then. Describes the source. */
   readonly restore?: string;
+  /** Present while the topic is a read-only copy of a topic in another cluster. */
+  readonly mirror?: TopicMirror;
   /** Present exactly for the topics in {@link MetadataImage.deletedTopics}. */
   readonly deleted?: TopicDeletion;
+}
+
+/** What the metadata knows of a mirror topic. */
+export interface TopicMirror {
+  readonly sourceTopicId: TopicId;
+  /** Whether the topic's own retention applies. Otherwise records are deleted when the source deletes them. */
+  readonly keepsRecords?: true;
+  /** Present once nothing more can be copied into the topic. */
+  readonly stopReason?: string;
+  /** By partition, from before its first record is copied. */
+  readonly positions: ReadonlyMap<number, MirrorPosition>;
+}
+
+/** What the next leader of a mirrored partition must know and cannot read from the log. */
+export interface MirrorPosition {
+  /** The local epoch of the leader that has recorded it. */
+  readonly leaderEpoch: number;
+  /** No copied batch has a later leader epoch at the source. */
+  readonly sourceEpoch: number;
+  /** The same for the batches before `leaderEpoch`; −1 if there are none. */
+  readonly previousSourceEpoch: number;
+  /** The log lacks no tombstone that the source had at this time. */
+  readonly currentAtMs: number;
 }
 
 /** What a deleted topic keeps besides its partitions. */

@@ -103,12 +103,14 @@ export {
   type Endpoint,
   isOnlyNode,
   type MetadataImage,
+  type MirrorPosition,
   NO_LEADER,
   type NodeRegistration,
   type PartitionImage,
   type RestoreGap,
   type TopicId,
   type TopicImage,
+  type TopicMirror,
   topicNamed,
 } from "./image.ts";
 export {
@@ -148,6 +150,14 @@ export {
 } from "./managed-users.ts";
 export { MetadataLog } from "./metadata-log.ts";
 export { METADATA_RULES } from "./metadata-rules.ts";
+export {
+  applyStopMirrorTopics,
+  MIRROR_SETTINGS,
+  mirroredConfigNames,
+  mirroredKeys,
+  mirrorViolation,
+  withoutMirror,
+} from "./mirror.ts";
 export { findOpenedListener, requireCredentials } from "./open-listeners.ts";
 export { partitionId } from "./partition-id.ts";
 export {
@@ -172,7 +182,7 @@ export { INDEX_GAP, mayFollowRecovery } from "./recovery-gap.ts";
 export { replicasOfNode } from "./replicas-of-node.ts";
 export { isRestoringGroups } from "./restored-topics.ts";
 export { scheduleSource, scheduleTarget } from "./schedule-topics.ts";
-export { isReservedForRegistry, schemaHistoryOf } from "./schema-ids.ts";
+export { isReservedForRegistry, SCHEMA_ID_GAP, schemaHistoryOf } from "./schema-ids.ts";
 export { SCHEMA_BATCH_BYTES_MAX, schemasTopicRequest } from "./schemas-topic-request.ts";
 export {
   credentialVersion,

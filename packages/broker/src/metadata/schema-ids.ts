@@ -9,6 +9,9 @@ import { isProtected } from "./deletion-protection.ts";
 import { type MetadataImage, type TopicImage, topicNamed } from "./image.ts";
 import { SCHEMAS_TOPIC } from "./internal-topics.ts";
 
+/** How many ids are skipped if schemas may have been registered that this cluster does not know. */
+export const SCHEMA_ID_GAP = 100_000;
+
 /** Identifies the history of `_schemas`. It changes if the topic is recreated or may have lost records. */
 export function schemaHistoryOf({ topicId, partitions }: TopicImage): string {
   const loss = partitions[0]!.unclean?.last;

@@ -14,6 +14,7 @@ import {
   type TopicImage,
   type UncleanElections,
 } from "./image.ts";
+import { readTopicMirror, writeTopicMirror } from "./mirror-codec.ts";
 import { readDesiredRole, readRegistration, writeDesiredRole, writeRegistration } from "./node-codec.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import { IMPLICIT_LEVEL } from "./replay/old-rules.ts";
@@ -83,6 +84,7 @@ export function encodeSnapshot(
     ...(image.backupHead && { backupHead: image.backupHead }),
     ...(image.sharedSettings && { sharedSettings: writeConfigs(image.sharedSettings) }),
     ...(image.backupNotes && { backupNotes: writeConfigs(image.backupNotes) }),
+    ...(image.mirror && { mirror: writeConfigs(image.mirror) }),
   };
   const topics = [...storedTopics(image)].map(topicBytes);
   const parts = [wire.Snapshot.encode(before).finish(), ...topics, wire.Snapshot.encode(after).finish()];
@@ -95,11 +97,12 @@ export function encodeTopic(
   topic: TopicImage,
   partitionBytes: (partition: PartitionImage) => Uint8Array = encodePartition,
 ): Uint8Array {
-  const { topicId, name, partitions, configs, internal, restore, deleted } = topic;
+  const { topicId, name, partitions, configs, internal, restore, mirror, deleted } = topic;
   const before = wire.Topic.encode({ topicId: writeTopicId(topicId), name }).finish();
   const marks = {
     ...(internal && { internal }),
     ...(restore && { restore }),
+    ...(mirror && { mirror: writeTopicMirror(mirror) }),
     ...(deleted && { deleted: writeDeletion(deleted) }),
   };
   const after = wire.Topic.encode({ configs: writeConfigs(configs), ...marks }).finish();
@@ -151,6 +154,7 @@ export function decodeSnapshot(bytes: Uint8Array): MetadataSnapshot {
           ...(message.backupHead && { backupHead: message.backupHead }),
           ...(message.sharedSettings.length > 0 && { sharedSettings: readConfigs(message.sharedSettings) }),
           ...(message.backupNotes.length > 0 && { backupNotes: readConfigs(message.backupNotes) }),
+          ...(message.mirror.length > 0 && { mirror: readConfigs(message.mirror) }),
           ...(message.pendingRebalance && {
             pendingRebalance: {
               joined: message.pendingRebalance.joined ?? [],
@@ -192,6 +196,7 @@ function readTopic(message: chronik.metadata.v1.Topic.$Properties): TopicImage {
     configs: readConfigs(message.configs),
     ...(message.internal && { internal: true }),
     ...(message.restore && { restore: message.restore }),
+    ...(message.mirror && { mirror: readTopicMirror(message.mirror) }),
     ...(message.deleted && { deleted: readDeletion(message.deleted) }),
   };
 }

@@ -1,6 +1,7 @@
 import type { CreatePartitions, CreateTopic } from "./command.ts";
 import type { chronik } from "./generated/metadata.js";
 import type { RestoreGap, TopicDeletion } from "./image.ts";
+import { readTopicMirror, writeTopicMirror } from "./mirror-codec.ts";
 import { readInteger, readTopicId, sint32, uint32, uint64, writeTopicId } from "./wire.ts";
 
 export function writeCreateTopic(command: CreateTopic): chronik.metadata.v1.CreateTopic.$Properties {
@@ -16,6 +17,7 @@ export function writeCreateTopic(command: CreateTopic): chronik.metadata.v1.Crea
     ...(command.overRacks ? { overRacks: true } : {}),
     ...(command.internal ? { internal: true } : {}),
     ...(command.restore ? { restore: command.restore } : {}),
+    ...(command.mirror && { mirror: writeTopicMirror(command.mirror) }),
     ...(command.firstLeaderEpoch ? { firstLeaderEpoch: uint32(command.firstLeaderEpoch, "leader epoch") } : {}),
     restoreGaps: (command.restoreGaps ?? []).map((gaps) => ({ gaps: gaps.map(writeRestoreGap) })),
     ...writeAssignments(command),
@@ -35,6 +37,7 @@ export function readCreateTopic(message: chronik.metadata.v1.CreateTopic.$Proper
     ...(message.overRacks ? { overRacks: true } : {}),
     ...(message.internal ? { internal: true } : {}),
     ...(message.restore ? { restore: message.restore } : {}),
+    ...(message.mirror && { mirror: readTopicMirror(message.mirror) }),
     ...(message.firstLeaderEpoch ? { firstLeaderEpoch: message.firstLeaderEpoch } : {}),
     ...(message.restoreGaps?.length
       ? { restoreGaps: message.restoreGaps.map(({ gaps }) => (gaps ?? []).map(readRestoreGap)) }

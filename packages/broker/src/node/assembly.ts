@@ -20,6 +20,7 @@ import {
 import { groupSubsystem } from "../groups/index.ts";
 import { healthSubsystem } from "../health/index.ts";
 import { LiveConfig } from "../metadata/index.ts";
+import { type MirrorSource, mirrorSubsystem } from "../mirror/index.ts";
 import {
   appenderSubsystem,
   maintenanceSubsystem,
@@ -49,6 +50,7 @@ export interface AssemblyInit extends Omit<NodeContext, "config">, RemoteStorage
   readonly storage: StorageTuning;
   readonly stats: BrokerStats;
   readonly quotas: QuotaKeeper;
+  readonly mirrorSource?: MirrorSource | undefined;
   /** The handlers of the peer requests that belong to no subsystem. */
   readonly peerHandlers: readonly PeerHandler[];
   /** Called before the subsystems are created, so that the storage can be closed if one of them throws. */
@@ -133,6 +135,10 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
     restoreGroup: (...request) => groups.restorer.restore(...request),
     settledDeletions: () => groups.coordinator.settledDeletions(),
   });
+  const mirror = mirrorSubsystem(services, {
+    source: init.mirrorSource,
+    storeOffsets: (...request) => groups.restorer.restore(...request),
+  });
   const control = controllerSubsystem(node, { services, log, connections, links: partitions.links, scrubber });
   const elections = electionSubsystem(node, { log, quorum, controller: control, connections });
   const standing = standingOf(services, connections, scrubber);
@@ -151,7 +157,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const subsystems = {
     ...{ log, time, partitions, queues, retention, maintenance },
     ...{ schemas, appending, schedule, share, transactions, groups, producing },
-    ...{ elections, voting, control, health, membership, users, stalledDisks, backup, stopping },
+    ...{ elections, voting, control, health, membership, users, stalledDisks, backup, mirror, stopping },
   };
   return { subsystems, running, standing, shareOffsets };
 }

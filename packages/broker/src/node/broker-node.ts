@@ -21,6 +21,7 @@ import {
   NO_NODE,
   PREVIOUS_RELEASE,
 } from "../metadata/index.ts";
+import type { MirrorSource } from "../mirror/index.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent, PeerRefusalEvent } from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
@@ -52,6 +53,8 @@ export interface BrokerNodeInit {
   readonly createBackup?: ((host: BackupHost) => BackupService) | undefined;
   /** Used instead if there is no backup. For Chronik's own server; it may change in any release. Default: none. */
   readonly createTierReader?: ((host: BackupHost) => TierReader) | undefined;
+  /** The cluster that the node may mirror. For Chronik's own server; it may change in any release. Default: none. */
+  readonly mirrorSource?: MirrorSource | undefined;
   /** Called at most once, on a fatal error. The node acknowledges nothing afterward; exit the process. */
   readonly onFatal: (error: BrokerError) => void;
   /**
@@ -68,6 +71,7 @@ const INIT_NAMES: readonly (keyof BrokerNodeInit)[] = [
   "storage",
   "createBackup",
   "createTierReader",
+  "mirrorSource",
   "onFatal",
   "onForgotten",
 ];
@@ -106,7 +110,7 @@ export class BrokerNode {
   readonly #ports: BrokerPorts;
   readonly #options: BrokerOptions;
   readonly #storage: StorageTuning;
-  readonly #remoteStorage: Pick<BrokerNodeInit, "createBackup" | "createTierReader">;
+  readonly #remotes: Pick<BrokerNodeInit, "createBackup" | "createTierReader" | "mirrorSource">;
   readonly #onFatal: (error: BrokerError) => void;
   readonly #onForgotten: ((error: ForgottenError) => void) | undefined;
   readonly #connections = new PeerConnections();
@@ -142,7 +146,8 @@ export class BrokerNode {
     this.#ports = withoutNulls(init.ports);
     this.#options = normalizedOptions(init.options);
     this.#storage = init.storage ?? {};
-    this.#remoteStorage = { createBackup: init.createBackup, createTierReader: init.createTierReader };
+    const { createBackup, createTierReader, mirrorSource } = init;
+    this.#remotes = { createBackup, createTierReader, mirrorSource };
     this.#onFatal = init.onFatal;
     this.#onForgotten = init.onForgotten ?? undefined;
     const { queuedRequestBytesMax: requestBytesMax, queuedResponseBytesMax: responseBytesMax } = this.#options;
@@ -171,7 +176,7 @@ export class BrokerNode {
       storage: this.#storage,
       stats: this.stats,
       quotas: this.#quotas,
-      ...this.#remoteStorage,
+      ...this.#remotes,
       peerHandlers: this.metrics.peerHandlers,
       onStorageOpened: (storage) => {
         this.#openedStorage = storage;

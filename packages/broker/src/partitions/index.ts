@@ -20,11 +20,19 @@ export type {
 } from "./produce/ports.ts";
 export type { AppendResult, RoutedAppender } from "./produce/routed-appender.ts";
 export { appenderSubsystem, produceSubsystem } from "./produce/subsystem.ts";
+export {
+  appendCopies,
+  type Batch,
+  batchOf,
+  endOffsetOf,
+  inRuns,
+  OFFSETS_PER_BATCH_MAX,
+} from "./replica/append/copied-batches.ts";
 export { OrderedWork } from "./replica/append/ordered-work.ts";
 export { checkProducedBatch, type FramedBatch, type RejectedBatch, rejected } from "./replica/append/produced-batch.ts";
 export { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
 export type { ReplicaStats } from "./replica/lifecycle/replica-manager-options.ts";
-export { emptyBatch, kafkaBatchFraming } from "./replica/log/batch-framing.ts";
+export { emptyBatch, kafkaBatchFraming, neutralMarker } from "./replica/log/batch-framing.ts";
 export type { Partition } from "./replica/partition.ts";
 export { partitionConfig, SEGMENT_SHARE } from "./replica/partition-config.ts";
 export type { PartitionConfig } from "./replica/partition-host.ts";

@@ -31,5 +31,6 @@ test("the kind bytes stay the same, because nodes of other versions depend on th
     37: "forwardedProduce",
     38: "ages",
     39: "paceProducers",
+    40: "mirrorProgress",
   });
 });

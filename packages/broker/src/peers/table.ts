@@ -71,9 +71,10 @@ export const PEER_REQUESTS = table({
   traffic: { kind: 11, timeoutMs: 2000, moreFollow: true, inParts: false },
   deliveryCounts: { kind: 15, timeoutMs: 2000, moreFollow: true, inParts: false },
 
-  // schema-log/ and backup/
+  // schema-log/, backup/ and mirror/
   schemaLog: { kind: 12, timeoutMs: 5000, moreFollow: true, inParts: true },
   backup: { kind: 22, timeoutMs: "caller", moreFollow: true, inParts: false },
+  mirrorProgress: { kind: 40, level: LEVELS.safeDefaults, timeoutMs: 2000, moreFollow: true, inParts: true },
 });
 
 /** A row of the table with its messages. The sender passes a `Body` and receives a `Response`. */

@@ -11,7 +11,7 @@
  */
 import { encodeBatch, errorCodes, errorInfo, ProtocolError } from "@chronik/kafka-protocol";
 import type { LoadedPart } from "@chronik/wal";
-import { SCHEMAS_TOPIC } from "../metadata/index.ts";
+import { mirrorViolation, SCHEMAS_TOPIC } from "../metadata/index.ts";
 import type { Partition } from "../partitions/index.ts";
 import { checkProducedBatch } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
@@ -45,7 +45,7 @@ export class SchemaLogLeader {
         respond({ ...page, startOffset: partition.replica.logStartOffset }),
       );
     }
-    const problem = checkConfig(partition.config);
+    const problem = partition.config.isMirror ? mirrorViolation(SCHEMAS_TOPIC).message : checkConfig(partition.config);
     if (problem !== null) respond(statusResponse(STATUS.invalidTopic, problem));
     else this.#append(partition, request, respond);
   }

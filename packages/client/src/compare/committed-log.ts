@@ -13,9 +13,9 @@ import {
   readBatches,
   verifyBatchCrc,
 } from "@chronik/kafka-protocol";
+import { AbortedTransactions } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError, withRetries } from "../cluster.ts";
-import { AbortedTransactions } from "../records/aborted-transactions.ts";
 import { ISOLATION } from "../topics/isolation.ts";
 import { EARLIEST, findOffsets } from "../topics/offsets.ts";
 import { findLeaders, keyOf, type TopicPartition } from "../topics/partitions.ts";

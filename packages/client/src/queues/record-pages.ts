@@ -11,9 +11,9 @@ import {
   ProtocolError,
   readBatches,
 } from "@chronik/kafka-protocol";
+import { AbortedTransactions } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
-import { AbortedTransactions } from "../records/aborted-transactions.ts";
 import { ISOLATION, type IsolationLevel } from "../topics/isolation.ts";
 import { EARLIEST } from "../topics/offsets.ts";
 import { findLeaders, keyOf, type TopicPartition } from "../topics/partitions.ts";

@@ -10,11 +10,11 @@ import {
   isControlBatch,
   readBatches,
 } from "@chronik/kafka-protocol";
+import { AbortedTransactions } from "@chronik/kafka-protocol/internal";
 import { type Cluster, isRetriableError, RETRY_TIMEOUT_MS, retryDelayMs } from "../cluster.ts";
 import { ISOLATION, type IsolationLevel } from "../topics/isolation.ts";
 import { EARLIEST, findOffsets } from "../topics/offsets.ts";
 import { findLeaders, keyOf, type TopicPartition } from "../topics/partitions.ts";
-import { AbortedTransactions } from "./aborted-transactions.ts";
 
 /** A record and where it was read. */
 export interface ConsumedRecord extends DecodedRecord, TopicPartition {}

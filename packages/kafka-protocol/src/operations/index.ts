@@ -17,11 +17,13 @@ import { describeOffsetGaps } from "./describe-offset-gaps.ts";
 import { describeQueue } from "./describe-queue.ts";
 import { discardDeletedTopics } from "./discard-deleted-topics.ts";
 import { listDelayedJobs, listUnfinishedJobs } from "./list-jobs.ts";
+import { describeMirror, promoteMirror, startMirror, stopMirror } from "./mirror.ts";
 import { initializeShareState, removeJobs } from "./remove-jobs.ts";
 
 export * from "./backup.ts";
 export * from "./describe-offset-gaps.ts";
 export * from "./list-jobs.ts";
+export * from "./mirror.ts";
 export type { Operation } from "./operation.ts";
 export * from "./remove-jobs.ts";
 export {
@@ -51,6 +53,10 @@ const declared = [
   removeJobs,
   initializeShareState,
   describeOffsetGaps,
+  startMirror,
+  describeMirror,
+  promoteMirror,
+  stopMirror,
 ] as const;
 
 export type AnyOperation = (typeof declared)[number];

@@ -1,4 +1,4 @@
-/** Carries the progress of a group in a restored topic to the group's coordinator. */
+/** Carries the progress of a group in a restored or mirrored topic to the group's coordinator. */
 import { array, bool, errorCodes, int8, int16, int32, int64, string, uuid } from "@chronik/kafka-protocol";
 import type { GroupProgress, PartitionProgress } from "../../backup/index.ts";
 import { type CoordinatorDirectory, partitionOfKey } from "../../coordinator/index.ts";
@@ -40,6 +40,7 @@ const RESTORE_GROUP = peerRequest(
           }),
         },
       }),
+      mirroredAtMs: int64({ tag: 0, default: -1 }),
     }),
     (request: RestoreGroupRequest) => request,
     (fields) => ({
@@ -70,7 +71,7 @@ export class GroupRestorer {
     ];
   }
 
-  /** See `BackupHost.restoreGroup`. */
+  /** See `BackupHost.restoreGroup`, and `RestoredOffsets.mirror` for the results in a mirror topic. */
   restore(topicId: string, progress: GroupProgress, done: (error: number) => void): void {
     const parts = inParts(progress);
     const next = (error: number): void => {

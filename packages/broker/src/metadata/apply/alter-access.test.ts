@@ -39,5 +39,6 @@ it("includes every entry in snapshots", () => {
     ["scramCredentials", [["user", "{}"]]],
     ["clientQuotas", []],
     ["delegationTokens", [["t", ""]]],
+    ["mirrored", []],
   ]);
 });

@@ -38,6 +38,7 @@ export function applyCreateTopic(image: MetadataImage, command: CreateTopic, rul
     configs,
     ...(command.internal && { internal: true }),
     ...(command.restore && { restore: command.restore }),
+    ...(command.mirror && { mirror: command.mirror }),
   };
   return accept({
     ...image,

@@ -67,6 +67,21 @@ const restoreGap = fc.record({ firstOffset: fc.maxSafeNat(), endOffset: fc.maxSa
 const createTopicWithGaps = withPlacement(
   fc.record({ ...newTopic, restoreGaps: fc.array(fc.array(restoreGap), { minLength: 1 }) }),
 );
+const mirrorPosition = { leaderEpoch: uint32, sourceEpoch: int32, previousSourceEpoch: int32, currentAtMs: uint64 };
+const topicMirror = fc.record(
+  {
+    sourceTopicId: topicId,
+    keepsRecords: fc.constant(true as const),
+    stopReason: text,
+    positions: fc.array(fc.tuple(uint32, fc.record(mirrorPosition))).map((entries) => new Map(entries)),
+  },
+  { requiredKeys: ["sourceTopicId", "positions"] },
+);
+const createMirrorTopic = withPlacement(fc.record({ ...newTopic, mirror: topicMirror }));
+const entries = fc.array(fc.record({ name: text, value: text }));
+const accessChanges = fc.array(
+  fc.record({ kind: fc.constantFrom(...ACCESS_KINDS), key: fc.string(), value: fc.option(fc.string()) }),
+);
 const createSmallTopic = withPlacement(
   fc.record({ ...newTopic, replicationFactorMin: fc.integer({ min: 1, max: 0x7fff_ffff }) }),
 );
@@ -150,19 +165,15 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       source: nodeId,
     }),
   ],
-  alterAccess: [
-    fc.record({
-      kind: fc.constant("alterAccess" as const),
-      changes: fc.array(
-        fc.record({
-          kind: fc.constantFrom(...ACCESS_KINDS),
-          key: fc.string(),
-          value: fc.option(fc.string()),
-        }),
-      ),
-    }),
+  alterAccess: [fc.record({ kind: fc.constant("alterAccess" as const), changes: accessChanges })],
+  createTopic: [
+    createTopic,
+    createSmallTopic,
+    createInternalTopic,
+    createRestoredTopic,
+    createTopicWithGaps,
+    createMirrorTopic,
   ],
-  createTopic: [createTopic, createSmallTopic, createInternalTopic, createRestoredTopic, createTopicWithGaps],
   deleteTopic: [
     fc.record({ kind: fc.constant("deleteTopic" as const), topicId }),
     fc.record({ kind: fc.constant("deleteTopic" as const), topicId, timeMs: uint32 }),
@@ -308,6 +319,38 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       tieredStartOffset: uint32,
     }),
   ],
+  alterMirror: [
+    fc.record({
+      kind: fc.constant("alterMirror" as const),
+      expected: text,
+      replace: fc.boolean(),
+      entries,
+      promoted: fc.array(topicId),
+      skippedSchemaIds: uint32,
+    }),
+  ],
+  updateMirrorTopic: [
+    withPlacement(
+      fc.record({
+        kind: fc.constant("updateMirrorTopic" as const),
+        topicId,
+        partitionCount: int32,
+        placementSeed: uint32,
+        configs: entries,
+        keepsRecords: fc.boolean(),
+      }),
+    ),
+  ],
+  stopMirrorTopics: [
+    fc.record({ kind: fc.constant("stopMirrorTopics" as const), topicIds: fc.array(topicId), reason: text }),
+  ],
+  recordMirrorPositions: [
+    fc.record({
+      kind: fc.constant("recordMirrorPositions" as const),
+      positions: fc.array(fc.record({ ...mirrorPosition, topicId, partition: uint32 })),
+    }),
+  ],
+  mirrorAccess: [fc.record({ kind: fc.constant("mirrorAccess" as const), expected: text, changes: accessChanges })],
   finishRestore: [fc.record({ kind: fc.constant("finishRestore" as const), topicId })],
   recordSchemaId: [
     fc.record({

@@ -51,7 +51,8 @@ function deleteBefore(
   const led = findLed(services, findTopic(image, { name }), { partition: partitionIndex });
   if ("error" in led) return done(led.error, -1);
   const { config, highWatermark, logStart } = led.partition;
-  if (isProtected(topic) || (config.retention === null && !isInternal)) return done(errorCodes.POLICY_VIOLATION, -1);
+  const isKept = isProtected(topic) || config.isMirror === true || (config.retention === null && !isInternal);
+  if (isKept) return done(errorCodes.POLICY_VIOLATION, -1);
   if (offset < ALL_COMMITTED) return done(errorCodes.OFFSET_OUT_OF_RANGE, -1);
   logStart.deleteRecords({ offset: offset === ALL_COMMITTED ? highWatermark : offset, deadlineMs, done });
 }

@@ -9,7 +9,7 @@ import {
   stampTimestamps,
 } from "@chronik/kafka-protocol";
 import { TurnBudget } from "@chronik/wal/internal";
-import { awaitsReplicas, isCoordinatorTopic, LEVELS } from "../../metadata/index.ts";
+import { awaitsReplicas, isCoordinatorTopic, LEVELS, mirrorViolation } from "../../metadata/index.ts";
 import type { RequestContext } from "../../ports.ts";
 import {
   type ElementOf,
@@ -178,6 +178,10 @@ class ProduceRequest {
     const byId = context.apiVersion >= TOPIC_ID_VERSION;
     const found = findTopic(services.image(), byId ? { topicId: topic.topicId } : { name: topic.name });
     if ("name" in found && isCoordinatorTopic(found.name)) return this.#fail(write, errorCodes.INVALID_TOPIC_EXCEPTION);
+    if ("name" in found && found.mirror !== undefined) {
+      const { error, message } = mirrorViolation(found.name);
+      return this.#fail(write, error, message);
+    }
     if (this.#job.forwarding?.isForwarding(topic.name, index) && this.#forward(write)) return;
     const led = findLed(services, found, { partition: index });
     if ("error" in led) {

@@ -48,9 +48,13 @@ export function partitionConfig(
   const rollBytesMax = isDefaultSize ? Math.ceil(volumeBytes * SEGMENT_SHARE) : Number.POSITIVE_INFINITY;
   const isRestoring = topic.restore !== undefined;
   const isDeleted = topic.deleted !== undefined;
+  const { mirror } = topic;
+  // The source's log start applies instead, so that the copy never lacks a record that the source still has.
+  const followsDeletions = mirror !== undefined && mirror.keepsRecords !== true;
   return {
     topic: config,
     isRestoring,
+    ...(mirror && { isMirror: true }),
     ...(isDeleted && { isDeleted }),
     localRetention: isTiered(topic.configs) && !isRestoring ? localRetention(config, topic) : undefined,
     minInsyncReplicas: config.minInsyncReplicas,
@@ -68,7 +72,7 @@ export function partitionConfig(
         : null,
     // Records of internal topics stay valid until they are superseded, so retention does not apply.
     retention:
-      isRestoring || isDeleted || isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
+      isRestoring || isDeleted || followsDeletions || isInternalTopic(topic) || !config.cleanupPolicy.has("delete")
         ? null
         : { ageMs: limit(config.retentionMs), sizeBytes: limit(config.retentionBytes) },
     compression: config.compression,

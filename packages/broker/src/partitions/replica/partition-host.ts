@@ -41,6 +41,8 @@ export interface PartitionConfig {
   readonly hasOnlyDefaults?: boolean;
   /** Whether the topic is being restored from a backup. It then accepts no other batches. Default: false. */
   readonly isRestoring?: boolean;
+  /** Whether the topic is a read-only mirror. It then accepts only copied batches too. Default: false. */
+  readonly isMirror?: boolean;
   /** Whether the topic was deleted, and is kept only for the backup. It then accepts no batches. Default: false. */
   readonly isDeleted?: boolean;
   /** Set for a tiered topic: what its logs retain. Null if they retain everything. */

@@ -298,29 +298,53 @@ export class Partition {
     if (this.#leadership !== null) this.#read(() => this.#unknownProducers.decided(batch, "refused"));
   }
 
-  #append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
-    if (this.fault !== null) return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
-    const leadership = this.#leadership;
-    if (leadership === null || this.#config.isDeleted === true) {
-      return { kind: "refused", error: errorCodes.NOT_LEADER_OR_FOLLOWER };
-    }
+  /**
+   * Appends batches of another log as leader, in a topic that is being restored or mirrored. They must continue the
+   * log, in the current epoch; see `append/copied-batches.ts`. Returns 0 or an error code.
+   */
+  appendCopied(payload: Uint8Array): number {
+    const rejection = this.#rejection("all", true);
+    if (rejection !== errorCodes.NONE) return rejection;
+    const baseOffset = this.replica.logEndOffset;
+    this.replica.appendStamped(payload, (error) => (error ? this.#onAppendError(error) : this.#onDurable(null)));
+    const endOffset = this.replica.logEndOffset;
+    if (this.fault !== null || endOffset === baseOffset) return errorCodes.KAFKA_STORAGE_ERROR;
+    this.#announce({ baseOffset, endOffset, payload });
+    return errorCodes.NONE;
+  }
+
+  /** Returns the error for any batch that is appended now, or 0. */
+  #rejection(acks: AppendWait["acks"], isCopy: boolean): number {
+    const { isDeleted = false, isRestoring = false, isMirror = false } = this.#config;
+    if (this.fault !== null) return errorCodes.KAFKA_STORAGE_ERROR;
+    if (this.#leadership === null || isDeleted) return errorCodes.NOT_LEADER_OR_FOLLOWER;
     // Producers and coordinators retry after this error, and a coordinator keeps its state.
-    if (this.#host.areWritesHeld?.(this.key)) return { kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS };
-    // Any other batch would shift the offsets of the restored ones.
-    if ((batch.origin === "restore") !== (this.#config.isRestoring === true)) {
-      return { kind: "refused", error: errorCodes.LEADER_NOT_AVAILABLE };
+    if (this.#host.areWritesHeld?.(this.key)) return errorCodes.NOT_ENOUGH_REPLICAS;
+    // Any other batch would shift the offsets of the copied ones.
+    if (isCopy !== (isRestoring || isMirror)) {
+      return isMirror ? errorCodes.POLICY_VIOLATION : errorCodes.LEADER_NOT_AVAILABLE;
     }
     // No replica could take over. A request that waited would delay those behind it on its connection, and a growing
     // log would keep a follower from catching up and taking over.
     if (this.#host.disk?.isStalled === true && !this.#host.canWrite(this.#host.self)) {
-      return { kind: "refused", error: errorCodes.KAFKA_STORAGE_ERROR };
+      return errorCodes.KAFKA_STORAGE_ERROR;
     }
-    if (wait.acks === "all" && this.#underMinIsr()) {
-      SIMULATION: globalThis.chronikSometimes?.("a batch is rejected because of too few in-sync replicas");
-      // A node with a full disk leads only if all disks are full; report that cause instead of the small ISR.
-      const canWrite = this.#host.canWrite(this.#host.self);
-      return { kind: "refused", error: canWrite ? errorCodes.NOT_ENOUGH_REPLICAS : errorCodes.KAFKA_STORAGE_ERROR };
-    }
+    if (acks !== "all" || !this.#underMinIsr()) return errorCodes.NONE;
+    SIMULATION: globalThis.chronikSometimes?.("a batch is rejected because of too few in-sync replicas");
+    // A node with a full disk leads only if all disks are full; report that cause instead of the small ISR.
+    return this.#host.canWrite(this.#host.self) ? errorCodes.NOT_ENOUGH_REPLICAS : errorCodes.KAFKA_STORAGE_ERROR;
+  }
+
+  #announce(run: Parameters<PartitionHost["appended"]>[1]): void {
+    this.#host.appended(this.key, run);
+    // Otherwise the durability callback does this.
+    if (this.replica.ackableEndOffset >= run.endOffset) this.durableAdvanced();
+  }
+
+  #append(batch: LeaderBatch, wait: AppendWait, onCommitted: (error: number) => void): AppendOutcome {
+    const error = this.#rejection(wait.acks, false);
+    if (error !== errorCodes.NONE) return { kind: "refused", error };
+    const leadership = this.#leadership!;
     const verdict = this.#checkSequence(batch);
     if (verdict.kind === "refused") return verdict;
     if (verdict.kind === "duplicate") {
@@ -342,9 +366,7 @@ export class Partition {
     }
     assert(this.replica.logEndOffset === endOffset, "a batch gets the offsets that its producer is told");
     this.#await(endOffset, wait, onCommitted);
-    this.#host.appended(this.key, { baseOffset, endOffset, payload: batch.bytes });
-    // Otherwise the durability callback does this.
-    if (this.replica.ackableEndOffset >= endOffset) this.durableAdvanced();
+    this.#announce({ baseOffset, endOffset, payload: batch.bytes });
     return { kind: "appended", baseOffset, endOffset };
   }
 
@@ -407,8 +429,8 @@ export class Partition {
   endTransaction(end: TransactionEnd, done: (error: number) => void): void {
     const wait = { acks: "all", deadlineMs: Number.POSITIVE_INFINITY } as const;
     const complete = (error: number) => this.#host.defer(() => done(error));
-    // The transaction wrote to a deleted topic of the same name.
-    if (this.#config.isRestoring === true) return complete(errorCodes.NONE);
+    // The transaction has no records here: they were rejected, or went to a deleted topic of the same name.
+    if (this.#config.isRestoring === true || this.#config.isMirror === true) return complete(errorCodes.NONE);
     const outcome = this.#append(markerBatch(end, this.#host.nowMs()), wait, complete);
     if (outcome.kind === "refused") complete(outcome.error);
   }
@@ -556,8 +578,6 @@ export class Partition {
   }
 
   #checkSequence(batch: LeaderBatch): SequenceVerdict {
-    // The original log has accepted the batch, and compaction may have left gaps in its producer's sequence.
-    if (batch.origin === "restore") return { kind: "append" };
     try {
       // Producers and coordinators retry after this error.
       if (!this.#inDoubt.admits(batch)) return { kind: "refused", error: errorCodes.NOT_ENOUGH_REPLICAS };

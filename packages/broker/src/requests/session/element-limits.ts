@@ -18,9 +18,11 @@ import {
   describeQueue,
   discardDeletedTopics,
   LOST_BACKUPS_MAX,
+  promoteMirror,
   REPAIR_GAPS_MAX,
   repairBackup,
   restoreTopic,
+  startMirror,
 } from "@chronik/kafka-protocol/internal";
 
 /**
@@ -48,4 +50,6 @@ export const ELEMENT_LIMITS: ReadonlyMap<number, number> = new Map([
   [repairBackup.key, REPAIR_GAPS_MAX + LOST_BACKUPS_MAX],
   [confirmMoves.key, 10_000],
   [acknowledgeLosses.key, 10_000],
+  [startMirror.key, 1000],
+  [promoteMirror.key, 1000],
 ]);

@@ -64,6 +64,11 @@ const OPERATION_CHANGES: { readonly [Api in AnyOperation as Api["name"]]: Descri
   ReleaseHolds: describeBackupChange,
   AcknowledgeLosses: (_request, { acknowledged = [] }) =>
     acknowledged.map(({ topic, partition, firstOffset }) => `${topic}-${partition} from offset ${firstOffset}`),
+  StartMirror: (_request, { isStarted, settings }) => (isStarted ? [`mirror of ${settings?.sourceClusterId}`] : []),
+  DescribeMirror: null,
+  PromoteMirror: ({ dryRun, force }, { topics = [] }) =>
+    dryRun ? [] : topics.map(({ name }) => `${name}${force ? " (forced)" : ""}`),
+  StopMirror: (_request, response) => done([response]).map(() => "the mirror"),
 };
 
 /** The admin requests that change a cluster, by API key. */

@@ -7,6 +7,7 @@ import {
   confirmMoves,
   createRestorePoint,
   describeHealth,
+  describeMirror,
   describeOffsetGaps,
   describeQueue,
   describeTopicRestore,
@@ -14,10 +15,13 @@ import {
   initializeShareState,
   listDelayedJobs,
   listUnfinishedJobs,
+  promoteMirror,
   releaseHolds,
   removeJobs,
   repairBackup,
   restoreTopic,
+  startMirror,
+  stopMirror,
 } from "@chronik/kafka-protocol/internal";
 import { withoutTopic } from "../../finding.ts";
 import { onCluster } from "./cluster-rules.ts";
@@ -55,7 +59,26 @@ export const OPERATION_RULES: { readonly [Api in AnyOperation as Api["name"]]: R
   ConfirmMoves: whole(confirmMoves, onCluster("alter")),
   ReleaseHolds: whole(releaseHolds, onCluster("alter")),
   AcknowledgeLosses: whole(acknowledgeLosses, onCluster("alter")),
+  StartMirror: whole(startMirror, onCluster("alter")),
+  DescribeMirror: both(whole(describeMirror, onCluster("describe")), open(describeMirror, withoutHiddenMirrors)),
+  PromoteMirror: whole(promoteMirror, onCluster("alter")),
+  StopMirror: whole(stopMirror, onCluster("alter")),
 };
+
+function withoutHiddenMirrors(
+  response: ResponseInputOf<typeof describeMirror>,
+  rights: Rights,
+): ResponseInputOf<typeof describeMirror> {
+  const isVisible = (topic: string | null | undefined) => !topic || rights.may("describe", "topic", topic);
+  const { topics = [], problems = [], settings = {} } = response;
+  const hidden = { topic: null, message: "a topic that this user may not describe is not copied completely" };
+  return {
+    ...response,
+    ...(!rights.may("alter", "cluster") && { settings: { ...settings, topics: [], excludedTopics: [] } }),
+    topics: topics.filter(({ name }) => isVisible(name)),
+    problems: problems.map((problem) => (isVisible(problem.topic) ? problem : hidden)),
+  };
+}
 
 function withoutHiddenTopics(
   response: ResponseInputOf<typeof describeHealth>,

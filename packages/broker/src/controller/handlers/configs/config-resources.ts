@@ -4,6 +4,8 @@ import type { AlterTopicConfigs, CommandResult } from "../../../metadata/index.t
 import {
   inheritedRetention,
   isTiered,
+  mirroredConfigNames,
+  mirrorViolation,
   namedTwice,
   REMOTE_STORAGE,
   topicNamed,
@@ -115,6 +117,11 @@ function alterTopic(
     changes: changes.map(({ name, operation, value }) => ({ name, operation, value: value ?? "" })),
     inherited,
   };
+  if (topic.mirror !== undefined) {
+    const after = dryRun(services, command).image.topics.get(topic.topicId)!.configs;
+    const copied = mirroredConfigNames(topic.mirror);
+    if (copied.some((name) => after.get(name) !== topic.configs.get(name))) return done(mirrorViolation(topic.name));
+  }
   if (isTiered(topic.configs) || changes.some(({ name }) => name === REMOTE_STORAGE)) {
     const { image: outcome, result } = dryRun(services, command);
     const untierable = checkRemoteStorage(

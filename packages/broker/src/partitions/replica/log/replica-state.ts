@@ -30,7 +30,7 @@ import { scanBatches } from "./scan-batches.ts";
  * The writer of a batch: a client; a local coordinator, whose batches have no sequences and need no verification; or
  * the restore of a topic.
  */
-export type AppendOrigin = "client" | "coordinator" | "restore";
+export type AppendOrigin = "client" | "coordinator";
 
 /** A validated record batch for a log that this node leads. */
 export interface LeaderBatch {
@@ -316,11 +316,15 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#admit(payload.length);
     if (this.#hasEarlierRecords) requireAllTombstones(payload);
     if (!this.isCompacted()) this.#keepDroppedRecords(payload);
+    this.appendStamped(payload, done);
+  }
+
+  /** Appends batches that already have their offsets and leader epochs. `done` also reports a rejection. */
+  appendStamped(payload: Uint8Array, done: (error: Error | null) => void): void {
     const { logEndOffset } = this.log;
     this.log.appendAsFollower(payload, done);
     this.#lastAppendMs = this.#runningMs();
-    // `done` reports a rejected batch. It must not be recorded, or a retry to this node as leader would look like a
-    // duplicate.
+    // A rejected batch must not be recorded, or a retry to this node as leader would look like a duplicate.
     const taken = this.log.logEndOffset > logEndOffset;
     if (taken && !this.#producersStale) this.#noteProducers(payload);
   }

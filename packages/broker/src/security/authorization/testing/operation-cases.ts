@@ -5,6 +5,7 @@ import {
   confirmMoves,
   createRestorePoint,
   describeHealth,
+  describeMirror,
   describeOffsetGaps,
   describeQueue,
   describeTopicRestore,
@@ -12,10 +13,13 @@ import {
   initializeShareState,
   listDelayedJobs,
   listUnfinishedJobs,
+  promoteMirror,
   releaseHolds,
   removeJobs,
   repairBackup,
   restoreTopic,
+  startMirror,
+  stopMirror,
 } from "@chronik/kafka-protocol/internal";
 import {
   bothWithPartitions,
@@ -103,5 +107,9 @@ export const OPERATION_CASES: readonly Case[] = [
   ),
   ...when(describeTopicRestore, { denied: ["alter cluster"], request: { name: "copy" }, response: NOT_ON_CLUSTER }),
   ...when(discardDeletedTopics, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(startMirror, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(describeMirror, { denied: ["describe cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(promoteMirror, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(stopMirror, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(acknowledgeLosses, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
 ];

@@ -1,4 +1,4 @@
-import { type BatchHeader, isControlBatch, isTransactionalBatch } from "@chronik/kafka-protocol";
+import { type BatchHeader, isControlBatch, isTransactionalBatch } from "./batch-header.ts";
 
 /** Identifies the batches of aborted transactions. Call `has` with each batch of a fetch response, in order. */
 export class AbortedTransactions {

@@ -1,6 +1,6 @@
-import { type BatchHeader, batchAttributes } from "@chronik/kafka-protocol";
 import { expect, it } from "vitest";
 import { AbortedTransactions } from "./aborted-transactions.ts";
+import { type BatchHeader, batchAttributes } from "./batch-header.ts";
 
 function batch(baseOffset: number, producerId: number, kind: "plain" | "transactional" | "marker"): BatchHeader {
   const attributes = batchAttributes({

@@ -1,0 +1,94 @@
+/** Plans the copy of ACLs and quotas. What the source no longer has is removed, and this cluster's own entries stay. */
+import { describeAcls, describeClientQuotas, errorCodes } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
+import { validateAlteration } from "../../controller/index.ts";
+import { type AccessChange, type MetadataImage, mirroredKeys } from "../../metadata/index.ts";
+import { aclProblem, describeAcl, hasAuthorizer, writeAcl } from "../../security/index.ts";
+import { errorName } from "../error.ts";
+import type { ControlContext } from "./context.ts";
+
+const ANY = 1;
+const ALL_ACLS = {
+  resourceTypeFilter: ANY,
+  resourceNameFilter: null,
+  patternTypeFilter: ANY,
+  principalFilter: null,
+  hostFilter: null,
+  operation: ANY,
+  permissionType: ANY,
+};
+
+export interface AccessPlan {
+  /** The number of entries at the source. */
+  readonly count: number;
+  /** Empty if there is a problem. */
+  readonly changes: readonly AccessChange[];
+  readonly problem: string | null;
+  readonly notes: readonly string[];
+}
+
+export const NO_ACCESS_PLAN: AccessPlan = { count: 0, changes: [], problem: null, notes: [] };
+
+/** A grant without the denial that limits it would let someone in, so the ACLs are copied together or not at all. */
+export function* planAcls({ client, services }: ControlContext): Task<AccessPlan> {
+  const fail = (problem: string) => ({ ...NO_ACCESS_PLAN, problem: `${problem}, or pass --skip acls` });
+  const { errorCode, resources } = yield* client.request(null, describeAcls, ALL_ACLS);
+  if (errorCode === errorCodes.SECURITY_DISABLED) return NO_ACCESS_PLAN;
+  if (errorCode !== errorCodes.NONE) {
+    return fail(`cannot read the source's ACLs (${errorName(errorCode)}); grant Describe on its cluster`);
+  }
+  if (!hasAuthorizer(services)) {
+    return fail(
+      "the source enforces ACLs, but every client of this cluster could read the copy; set authorizer.class.name here",
+    );
+  }
+  const acls = resources.flatMap(({ acls: entries, ...resource }) => entries.map((acl) => ({ ...resource, ...acl })));
+  for (const acl of acls) {
+    const problem = aclProblem(acl);
+    if (problem !== null)
+      return fail(`no ACL is copied because of ${describeAcl(acl)}: ${problem}; remove it at the source`);
+  }
+  const image = services.image();
+  const wanted = new Map(acls.map((acl) => [writeAcl(acl), ""]));
+  const copied = new Set(mirroredKeys(image, "acls"));
+  const ownCount = [...image.access.acls.keys()].filter((key) => !wanted.has(key) && !copied.has(key)).length;
+  const notes = ["super.users and other settings of the source's brokers are not copied"];
+  if (ownCount > 0)
+    notes.push(`the ACLs that only this cluster has (${ownCount}) stay, and apply to the copied topics too`);
+  if (services.config.options.acls?.allowsEveryoneWithoutAcl) {
+    notes.push("this cluster has allow.everyone.if.no.acl.found=true, so anyone can read a copied topic without ACLs");
+  }
+  return { count: wanted.size, changes: changesTo(image, "acls", wanted), problem: null, notes };
+}
+
+export function* planQuotas({ client, services }: ControlContext): Task<AccessPlan> {
+  const { errorCode, entries } = yield* client.request(null, describeClientQuotas, { components: [], strict: false });
+  if (errorCode !== errorCodes.NONE) {
+    const remedy = "grant DescribeConfigs on its cluster, or pass --skip quotas";
+    return { ...NO_ACCESS_PLAN, problem: `cannot read the source's quotas (${errorName(errorCode)}); ${remedy}` };
+  }
+  const wanted = new Map<string, string>();
+  const notes = new Set<string>();
+  for (const { entity, values } of entries ?? []) {
+    for (const { key, value } of values) {
+      const checked = validateAlteration({ entity, ops: [{ key, value, remove: false }] });
+      if ("error" in checked) notes.add(`a quota ${key} is not copied: ${checked.message}`);
+      else for (const [stored, text] of checked.values) wanted.set(stored, text!);
+    }
+  }
+  const changes = changesTo(services.image(), "clientQuotas", wanted);
+  return { count: wanted.size, changes, problem: null, notes: [...notes] };
+}
+
+/** @param wanted Values as in `MirrorAccess`. */
+function changesTo(image: MetadataImage, kind: AccessChange["kind"], wanted: Map<string, string>): AccessChange[] {
+  const copied = new Set(mirroredKeys(image, kind));
+  const added = [...wanted].filter(
+    ([key, value]) => !copied.has(key) || image.access[kind].get(key) !== (value || key),
+  );
+  const removed = [...copied].filter((key) => !wanted.has(key));
+  return [
+    ...added.map(([key, value]) => ({ kind, key, value })),
+    ...removed.map((key) => ({ kind, key, value: null })),
+  ];
+}

@@ -1,0 +1,108 @@
+import { sleep, type Task } from "@chronik/wal/internal";
+import { attempt, MirrorError } from "../error.ts";
+import { expectedSettings, settingsOf } from "../settings.ts";
+import type { ControlContext, Problem } from "./context.ts";
+import { findLateWrites } from "./late-writes.ts";
+import { applyPlan, readPlan } from "./plan.ts";
+import { findLaggard, publishOffsets, type Snapshot, takeSnapshot } from "./snapshot.ts";
+
+/** The pause between two rounds is ten times the time that the source took to respond, within these limits. */
+const PAUSE_MS = { min: 2000, max: 30_000, factor: 10 };
+const CHECK_MS = 200;
+/** All offsets are sent again this often, because they may have been deleted here, or may have expired. */
+const REPUBLISH_MS = 60_000;
+
+/** What the controller has found in its rounds. */
+export class FollowerState {
+  problems: readonly Problem[] = [];
+  /** Why rounds fail or offsets are not published, and since when. */
+  obstacle: (Problem & { readonly sinceMs: number }) | null = null;
+  /** The time of the last published snapshot. */
+  offsetsAtMs: number | null = null;
+  /** The same, if the snapshot was taken under the current settings and there was no problem. */
+  completeAtMs: number | null = null;
+  /** By promoted topic, the offsets that the source has beyond the copy. */
+  lateOffsets: ReadonlyMap<string, number> = new Map();
+}
+
+/**
+ * The controller's rounds. Each copies the topics and the access rules, and publishes the groups' offsets once the
+ * records have caught up with them.
+ */
+export class Follower {
+  readonly #context: ControlContext;
+  readonly #state: FollowerState;
+  readonly #published = new Map<string, string>();
+  #publishedSinceMs = 0;
+  /** It is kept until it is published. A newer one could never be reached by a mirror that stays behind. */
+  #pending: Snapshot | null = null;
+  #groupProblems: readonly Problem[] = [];
+
+  constructor(context: ControlContext, state: FollowerState) {
+    this.#context = context;
+    this.#state = state;
+  }
+
+  *run(): Task {
+    const { clock, logger } = this.#context.services.ports;
+    const state = this.#state;
+    for (;;) {
+      const startMs = clock.monotonicMs();
+      const failure = yield* attempt(this.#readSource());
+      const pauseMs = Math.min(Math.max(PAUSE_MS.min, PAUSE_MS.factor * (clock.monotonicMs() - startMs)), PAUSE_MS.max);
+      // The time to a failure says nothing about the cost of a round.
+      const endMs = clock.monotonicMs() + (failure === null ? pauseMs : PAUSE_MS.min);
+      let obstacle = failure instanceof MirrorError ? { topic: null, message: failure.message } : failure;
+      for (let delayMs = CHECK_MS; this.#pending !== null && clock.monotonicMs() < endMs; delayMs *= 2) {
+        obstacle = (yield* this.#publish(this.#pending)) ?? (failure === null ? null : obstacle);
+        if (this.#pending !== null) yield* sleep(Math.min(delayMs, PAUSE_MS.min));
+      }
+      if (failure instanceof MirrorError && state.obstacle === null) {
+        logger.warn("cannot read the source of the mirror; retrying", { reason: failure.message });
+      }
+      state.obstacle = obstacle && { ...obstacle, sinceMs: state.obstacle?.sinceMs ?? clock.nowMs() };
+      yield* sleep(Math.max(0, Math.ceil(endMs - clock.monotonicMs())));
+    }
+  }
+
+  /** Returns why no snapshot could be taken, or null. */
+  *#readSource(): Task<Problem | null> {
+    const context = this.#context;
+    const image = context.services.image();
+    const settings = settingsOf(image)!;
+    const late = yield* attempt(findLateWrites(context));
+    if (!(late instanceof MirrorError)) this.#state.lateOffsets = late;
+    // After the promotion, a source that is gone is no problem.
+    if (settings.state === "promoted") return null;
+    const plan = yield* readPlan(context, settings);
+    const problems = yield* applyPlan(context, plan, expectedSettings(image));
+    this.#state.problems = [...problems, ...this.#groupProblems];
+    if (this.#pending !== null) return null;
+    const snapshot = yield* takeSnapshot(context, plan);
+    if ("message" in snapshot) return snapshot;
+    this.#pending = snapshot;
+    return null;
+  }
+
+  /** Returns why the snapshot cannot be published yet, or null. */
+  *#publish(snapshot: Snapshot): Task<Problem | null> {
+    const context = this.#context;
+    const state = this.#state;
+    const laggard = findLaggard(context, snapshot, yield* context.progress.collect());
+    if (laggard !== null) return laggard;
+    const nowMs = context.services.ports.clock.monotonicMs();
+    if (nowMs - this.#publishedSinceMs > REPUBLISH_MS) {
+      this.#published.clear();
+      this.#publishedSinceMs = nowMs;
+    }
+    const { problems, failure } = yield* publishOffsets(context, snapshot, this.#published);
+    state.problems = [...state.problems.filter((each) => !this.#groupProblems.includes(each)), ...problems];
+    this.#groupProblems = problems;
+    // A coordinator that stays offline must not keep the other groups at this snapshot.
+    if (failure === null || context.services.ports.clock.nowMs() - snapshot.atMs > PAUSE_MS.max) this.#pending = null;
+    if (failure !== null) return { topic: null, message: failure };
+    state.offsetsAtMs = snapshot.atMs;
+    if (state.problems.length === 0) state.completeAtMs = snapshot.atMs;
+    return null;
+  }
+}

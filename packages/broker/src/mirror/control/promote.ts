@@ -1,0 +1,178 @@
+/** Makes mirror topics writable. */
+import { errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import type { promoteMirror } from "@chronik/kafka-protocol/internal";
+import { sleep, type Task } from "@chronik/wal/internal";
+import { OFFSETS_TOPIC, SCHEMA_ID_GAP, SCHEMAS_TOPIC } from "../../metadata/index.ts";
+import { commit } from "../commit.ts";
+import { invalid, MirrorError } from "../error.ts";
+import { totalLag } from "../progress.ts";
+import {
+  expectedSettings,
+  type MirrorSettings,
+  type MirrorTopic,
+  matches,
+  mirrorTopics,
+  promotedEntry,
+  promotedTopics,
+  settingsEntry,
+} from "../settings.ts";
+import { NO_GROUPS, readGroups, type SourceGroup } from "../source/groups.ts";
+import { LATEST, nameOf, readOffsets } from "../source/offsets.ts";
+import { type ControlContext, listOf } from "./context.ts";
+import { applyPlan, findOmissions, readPlan } from "./plan.ts";
+import { findLaggard, publishOffsets, type Snapshot, takeSnapshot } from "./snapshot.ts";
+
+/** The source must stay unchanged for this long. */
+const STILL_MS = 1000;
+/** How long one request waits for the copy to catch up. */
+const CATCH_UP_MS = 5000;
+const CHECK_MS = 100;
+
+type Request = RequestOf<typeof promoteMirror>;
+type Response = ResponseInputOf<typeof promoteMirror>;
+
+export function* promote(context: ControlContext, settings: MirrorSettings, request: Request): Task<Response> {
+  const image = context.services.image();
+  const [promoted, readOnly] = [[...promotedTopics(image).keys()], mirrorTopics(image).map(({ name }) => name)];
+  const unknown = request.topics?.find((pattern) => ![...readOnly, ...promoted].some((name) => matches(pattern, name)));
+  if (unknown !== undefined) throw invalid(`no mirror topic matches ${unknown}`);
+  const includes = ({ name }: { name: string }) => request.topics?.some((pattern) => matches(pattern, name)) ?? true;
+  const isDone = request.topics === null ? settings.state === "promoted" : !mirrorTopics(image).some(includes);
+  if (isDone) return { notes: ["the topics have already been promoted"] };
+  const promotion = { context, settings, request, includes, expected: expectedSettings(image) };
+  return yield* request.force ? promoteForced(promotion) : promotePlanned(promotion);
+}
+
+interface Promotion {
+  readonly context: ControlContext;
+  readonly settings: MirrorSettings;
+  readonly request: Request;
+  readonly includes: (topic: { readonly name: string }) => boolean;
+  readonly expected: string;
+}
+
+/** Promotes the topics if the source is still, and if this cluster has all of their records and offsets. */
+function* promotePlanned(promotion: Promotion): Task<Response> {
+  const { context, settings, request, includes, expected } = promotion;
+  const { clock } = context.services.ports;
+  const force = "or pass --force to promote what has been copied";
+  if (settings.state !== "following")
+    throw invalid(`the mirror is stopped; resume it with chronik mirror start, ${force}`);
+  const startMs = clock.monotonicMs();
+  const plan = yield* readPlan(context, settings, { requireStable: true });
+  const omissions = yield* findOmissions(context, settings, plan);
+  const isRelevant = ({ topic }: { topic: string | null }) => topic === null || includes({ name: topic });
+  const problems = [...(yield* applyPlan(context, plan, expected)), ...omissions.problems].filter(isRelevant);
+  const topics = mirrorTopics(context.services.image()).filter(includes);
+  for (const { name, mirror } of topics) {
+    const message = `the mirror of ${name} has stopped: ${mirror.stopReason}; delete the topic here, ${force}`;
+    if (mirror.stopReason !== undefined) problems.push({ topic: name, message });
+  }
+  if (problems.length > 0) throw invalid(problems.map(({ message }) => message).join("\n"));
+  const offline = plan.source.topics
+    .find(({ name }) => name === OFFSETS_TOPIC)
+    ?.partitions.some(({ leaderId }) => leaderId < 0);
+  if (offline) return { waitsFor: ["some groups have no coordinator at the source"] };
+  const snapshot = yield* takeSnapshot(context, plan, includes);
+  if ("message" in snapshot) return { waitsFor: [snapshot.message] };
+  const stillSinceMs = clock.monotonicMs();
+  for (; ; yield* sleep(CHECK_MS)) {
+    // A source that has lost records and has grown back has the same end, so it must have confirmed the copy since.
+    const laggard = findLaggard(context, snapshot, yield* context.progress.collect(), clock.monotonicMs() - startMs);
+    if (laggard === null) break;
+    if (clock.monotonicMs() - stillSinceMs < CATCH_UP_MS) continue;
+    const activity = yield* findActivity(promotion, snapshot);
+    return { waitsFor: activity.length > 0 ? activity : [laggard.message] };
+  }
+  const publication = yield* publishOffsets(context, snapshot, new Map());
+  if (publication.problems.length > 0) throw invalid(publication.problems.map(({ message }) => message).join("\n"));
+  if (publication.failure !== null) return { waitsFor: [publication.failure] };
+  yield* sleep(Math.max(0, Math.ceil(stillSinceMs + STILL_MS - clock.monotonicMs())));
+  const waitsFor = yield* findActivity(promotion, snapshot);
+  if (waitsFor.length > 0) return { waitsFor };
+  // A topic that has stopped meanwhile was left out of the checks.
+  const current = topics.map(({ topicId }) => context.services.image().topics.get(topicId)?.mirror);
+  if (current.some((mirror) => mirror === undefined || "stopReason" in mirror)) {
+    throw new MirrorError("a topic has changed during the promotion", errorCodes.REQUEST_TIMED_OUT);
+  }
+  if (!request.dryRun) yield* finish(promotion, topics, snapshot.ends);
+  const notes = [...plan.notes, ...omissions.notes];
+  const { movedGroupIds } = publication;
+  if (movedGroupIds.length > 0)
+    notes.push(`these groups already consume here, and keep their own offsets: ${listOf(movedGroupIds)}`);
+  return { topics: topics.map(({ name }) => ({ name, lagOffsets: 0, lagMs: 0 })), offsetsAgeMs: 0, notes };
+}
+
+/** Returns what shows that clients still use the topics at the source. */
+function* findActivity({ context, settings }: Promotion, snapshot: Snapshot): Task<string[]> {
+  const { client, services } = context;
+  const { partitions } = snapshot;
+  const { groups } = settings.skippedParts.includes("groups")
+    ? NO_GROUPS
+    : yield* readGroups(client, { requireStable: true });
+  const stable = yield* readOffsets(client, partitions, { timestamp: LATEST, isCommitted: true });
+  const latest = yield* readOffsets(client, partitions, { timestamp: LATEST });
+  const ends = new Map(
+    [...snapshot.ends].map(([topicId, offsets]) => [services.image().topics.get(topicId)?.name, offsets]),
+  );
+  const reasons = new Map<string, Set<string>>();
+  const add = (reason: string, name: string) => reasons.getOrInsert(reason, new Set()).add(name);
+  for (const [at, source] of partitions.entries()) {
+    const failure = [stable[at], latest[at]].find((offset) => offset instanceof MirrorError);
+    if (failure !== undefined) add(`cannot read the end of a partition (${failure.message})`, nameOf(source));
+    else if (latest[at] !== ends.get(source.topic)?.[source.partition])
+      add("producers still write at the source", source.topic);
+    else if (stable[at] !== latest[at]) add("transactions are open at the source", source.topic);
+  }
+  const offsetsOf = ({ offsets }: SourceGroup) => [...offsets].filter(([topic]) => ends.has(topic)).sort();
+  const before = new Map(snapshot.groups.map((group) => [group.groupId, JSON.stringify(offsetsOf(group))]));
+  for (const group of groups) {
+    const offsets = offsetsOf(group);
+    // Its members may have processed more than they have committed, which would be processed again here.
+    const hasLag = offsets.some(([topic, own]) =>
+      own.some(({ partition, offset }) => offset < ends.get(topic)![partition]!),
+    );
+    if (
+      JSON.stringify(offsets) !== (before.get(group.groupId) ?? "[]") ||
+      group.unstableTopics.some((topic) => ends.has(topic))
+    ) {
+      add("groups still commit offsets at the source", group.groupId);
+    } else if (group.hasMembers && hasLag)
+      add("groups with unread records still have members at the source", group.groupId);
+  }
+  return Array.from(reasons, ([reason, names]) => `${reason}: ${listOf([...names])}`);
+}
+
+/** Promotes what has been copied. The copying is stopped first, so that the recorded ends are final. */
+function* promoteForced(promotion: Promotion): Task<Response> {
+  const { context, request, includes } = promotion;
+  const topics = mirrorTopics(context.services.image()).filter(includes);
+  const topicIds = topics.map(({ topicId }) => topicId);
+  const reason = "a forced promotion was interrupted, and must be repeated";
+  if (!request.dryRun) yield* commit(context.services, { kind: "stopMirrorTopics", topicIds, reason });
+  const progress = yield* context.progress.collect({ mustBeCurrent: true });
+  const reports = topics.map((topic) => topic.partitions.map(({ partition }) => progress.of(topic, partition)));
+  const ends = new Map(topicIds.map((id, at) => [id, reports[at]!.map((report) => report?.logEndOffset ?? -1)]));
+  if (!request.dryRun) yield* finish(promotion, topics, ends);
+  const stopped = topics.filter(({ mirror }) => mirror.stopReason !== undefined && mirror.stopReason !== reason);
+  return {
+    topics: topics.map(({ name }, at) => ({ name, ...totalLag(reports[at]!) })),
+    notes: stopped.map(({ name, mirror }) => `the mirror of ${name} had stopped: ${mirror.stopReason}`),
+  };
+}
+
+function* finish(
+  { context: { services }, settings, request, expected }: Promotion,
+  topics: readonly MirrorTopic[],
+  ends: Snapshot["ends"],
+): Task {
+  const entries = topics.map(({ name, topicId, mirror: { sourceTopicId } }) => {
+    return promotedEntry(name, { sourceTopicId, endOffsets: ends.get(topicId)! });
+  });
+  if (request.topics === null) entries.push(settingsEntry({ ...settings, state: "promoted" }));
+  // The source's registry may have issued ids that were not copied, or may still do so.
+  const skippedSchemaIds = topics.some(({ name }) => name === SCHEMAS_TOPIC) ? SCHEMA_ID_GAP : 0;
+  const promoted = topics.map(({ topicId }) => topicId);
+  yield* commit(services, { kind: "alterMirror", expected, replace: false, entries, promoted, skippedSchemaIds });
+  services.ports.logger.info("mirror topics were promoted", { topicCount: topics.length, isForced: request.force });
+}

@@ -1,0 +1,133 @@
+/**
+ * The offsets of the source's groups, and the ends of its logs after these were read.
+ *
+ * The offsets are published only once all mirror partitions have passed those ends. It is not enough that each offset
+ * is within its own log: the input offset of a service could then arrive before the output that it has produced, and
+ * that output would be lost in a failover.
+ */
+import { errorCodes } from "@chronik/kafka-protocol";
+import { mapTasks, type Task, wait } from "@chronik/wal/internal";
+import { topicNamed } from "../../metadata/index.ts";
+import { errorName, MirrorError } from "../error.ts";
+import type { Progress } from "../progress.ts";
+import { followedTopics, type MirrorTopic } from "../settings.ts";
+import type { SourceGroup } from "../source/groups.ts";
+import { LATEST, nameOf, partitionsOf, readOffsets, type SourcePartition } from "../source/offsets.ts";
+import type { ControlContext, Problem } from "./context.ts";
+import type { Plan } from "./plan.ts";
+
+const WRITES_AT_ONCE = 64;
+
+export interface Snapshot {
+  readonly atMs: number;
+  readonly groups: readonly SourceGroup[];
+  /** The high watermarks of the source, by local topic id and partition. */
+  readonly ends: ReadonlyMap<string, readonly number[]>;
+  readonly partitions: readonly SourcePartition[];
+}
+
+/** What became of a snapshot's offsets. */
+export interface Publication {
+  /** The groups that consume here, and are not behind the source. */
+  readonly movedGroupIds: readonly string[];
+  readonly problems: readonly Problem[];
+  /** Why some offsets must be sent again. */
+  readonly failure: string | null;
+}
+
+/** Call this once the plan was applied. Returns a problem if the ends of a topic are not known. */
+export function* takeSnapshot(
+  { client, services }: ControlContext,
+  plan: Plan,
+  includes: (topic: MirrorTopic) => boolean = () => true,
+): Task<Snapshot | Problem> {
+  if (plan.groups instanceof MirrorError) return { topic: null, message: plan.groups.message };
+  const sources = new Map(plan.source.topics.map((topic) => [topic.topicId, topic]));
+  const topics = followedTopics(services.image()).filter(includes);
+  const hidden = topics.find(({ mirror }) => !sources.has(mirror.sourceTopicId))?.name;
+  if (hidden !== undefined) return { topic: hidden, message: `the source does not show topic ${hidden}` };
+  const lists = topics.map(({ mirror }) => partitionsOf(sources.get(mirror.sourceTopicId)!));
+  const partitions = lists.flat();
+  const offsets = yield* readOffsets(client, partitions, { timestamp: LATEST });
+  const at = offsets.findIndex((offset) => offset instanceof MirrorError);
+  if (at >= 0) {
+    const message = `cannot read the end of ${nameOf(partitions[at]!)}: ${(offsets[at] as MirrorError).message}`;
+    return { topic: partitions[at]!.topic, message };
+  }
+  let next = 0;
+  const ends = new Map(
+    topics.map(({ topicId }, index) => [topicId, lists[index]!.map(() => offsets[next++] as number)]),
+  );
+  return { atMs: plan.atMs, groups: plan.groups.groups, ends, partitions };
+}
+
+/**
+ * Returns a partition that has not passed the snapshot, or null. A topic that has stopped meanwhile is left out.
+ *
+ * @param lagMsMax Also requires that the source has confirmed the partition's log this recently.
+ */
+export function findLaggard(
+  { services }: ControlContext,
+  { ends }: Snapshot,
+  progress: Progress,
+  lagMsMax?: number,
+): Problem | null {
+  for (const topic of followedTopics(services.image())) {
+    for (const [partition, endOffset] of ends.get(topic.topicId)?.entries() ?? []) {
+      const { highWatermark = -1, lagMs = -1, problem } = progress.of(topic, partition) ?? {};
+      const isConfirmed = lagMsMax === undefined || (lagMs >= 0 && lagMs <= lagMsMax);
+      if (highWatermark >= endOffset && isConfirmed) continue;
+      const name = nameOf({ topic: topic.name, partition });
+      let message = `${name} has been copied up to offset ${highWatermark} of ${endOffset}`;
+      if (highWatermark < 0) message = `${name} has no leader in this cluster that responds`;
+      else if (highWatermark >= endOffset) message = `the source has not yet confirmed the copy of ${name}`;
+      return { topic: topic.name, message: problem ? `${message}: ${problem}` : message };
+    }
+  }
+  return null;
+}
+
+/**
+ * Gives the offsets to the coordinators.
+ *
+ * @param published What was stored for each group and topic. It is updated, and unchanged offsets are not sent.
+ */
+export function* publishOffsets(
+  { services, storeOffsets }: ControlContext,
+  { atMs: mirroredAtMs, groups, ends }: Snapshot,
+  published: Map<string, string>,
+): Task<Publication> {
+  const image = services.image();
+  const writes = groups.flatMap(({ groupId, offsets }) =>
+    [...offsets].flatMap(([name, all]) => {
+      const topic = topicNamed(image, name);
+      const count =
+        topic?.mirror === undefined || "stopReason" in topic.mirror ? 0 : (ends.get(topic.topicId)?.length ?? 0);
+      const partitions = all.filter(({ partition }) => partition < count).map((each) => ({ ...each, batches: [] }));
+      const [key, value] = [`${topic?.topicId} ${groupId}`, JSON.stringify(partitions)];
+      return partitions.length === 0 || published.get(key) === value
+        ? []
+        : { groupId, topic: topic!, partitions, key, value };
+    }),
+  );
+  const moved = new Set<string>();
+  const problems: Problem[] = [];
+  let failure: string | null = null;
+  yield* mapTasks(writes, WRITES_AT_ONCE, function* ({ groupId, topic, partitions, key, value }) {
+    const progress = { groupId, isShareGroup: false, partitions, mirroredAtMs };
+    published.delete(key);
+    const error = yield* wait<number>((done) => storeOffsets(topic.topicId, progress, done));
+    const report = (cause: string) => problems.push({ topic: topic.name, message: `group ${groupId} ${cause}` });
+    if (error === errorCodes.NONE) published.set(key, value);
+    else if (error === errorCodes.NON_EMPTY_GROUP) moved.add(groupId);
+    else if (error === errorCodes.GROUP_ID_NOT_FOUND)
+      report("is a share group here, so it gets no offsets; delete it here");
+    else if (error === errorCodes.OFFSET_OUT_OF_RANGE) {
+      const remedy = "stop it in one cluster, and delete it here if the source's offsets should apply";
+      report(
+        `has consumed ${topic.name} here, so it gets no offsets, but it is further ahead at the source; ${remedy}`,
+      );
+    } else failure = `cannot yet store the offsets of group ${groupId} (${errorName(error)})`;
+  });
+  return { movedGroupIds: [...moved].sort(), problems, failure };
+}

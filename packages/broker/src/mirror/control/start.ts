@@ -1,0 +1,138 @@
+/** Starts, changes and stops a mirror. */
+import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
+import { MIRROR_PARTS, type MirrorPart, type startMirror, type stopMirror } from "@chronik/kafka-protocol/internal";
+import type { Task } from "@chronik/wal/internal";
+import { LEVELS, type MetadataImage, topicNamed } from "../../metadata/index.ts";
+import type { ReplicaServices } from "../../partitions/index.ts";
+import { commit } from "../commit.ts";
+import { invalid, MirrorError } from "../error.ts";
+import {
+  expectedSettings,
+  type MirrorSettings,
+  matches,
+  mirrorTopics,
+  promotedEntry,
+  promotedTopics,
+  settingsEntry,
+  settingsOf,
+} from "../settings.ts";
+import { type ControlContext, listOf } from "./context.ts";
+import { findOmissions, readPlan } from "./plan.ts";
+
+type Request = RequestOf<typeof startMirror>;
+
+const DEFAULTS = {
+  topics: ["*"],
+  excludedTopics: [],
+  skippedParts: [],
+  bytesPerSecond: 0,
+  keepsRecords: false,
+  sinceMs: -1,
+};
+const PATTERN = /^[\w.*-]{1,249}$/;
+const NO_CHANGE = { kind: "alterMirror", replace: false, promoted: [], skippedSchemaIds: 0 } as const;
+
+/** Returns the settings that a new start changes, or null if it begins a new mirror. */
+export function resumedSettings(image: MetadataImage): MirrorSettings | null {
+  const settings = settingsOf(image);
+  return settings?.state === "promoted" ? null : settings;
+}
+
+export function* start(context: ControlContext, request: Request): Task<ResponseInputOf<typeof startMirror>> {
+  const { client, services } = context;
+  const image = services.image();
+  if (image.featureLevel < LEVELS.safeDefaults) {
+    throw invalid("a mirror needs this version on every node, and a finalized upgrade; see chronik features");
+  }
+  const previous = resumedSettings(image);
+  const wanted = withChanges(previous ?? DEFAULTS, request);
+  const { clusterId, brokers } = yield* client.describe([]);
+  const own = [...image.nodes.values()].flatMap(({ endpoints }) =>
+    endpoints.map(({ host, port }) => `${host}:${port}`),
+  );
+  if (clusterId === services.options.clusterId && brokers.every(({ host, port }) => own.includes(`${host}:${port}`))) {
+    throw invalid("the source is this cluster itself; correct chronik.mirror.bootstrap.servers");
+  }
+  const settings: MirrorSettings = { ...wanted, state: "following", sourceClusterId: clusterId ?? "" };
+  // A promoted topic that was deleted here is copied again, and so is every topic in a new mirror.
+  const forgotten = [...promotedTopics(image).keys()].filter((name) => previous === null || !topicNamed(image, name));
+  const plan = yield* readPlan(context, settings, { forgotten });
+  if (plan.groups instanceof MirrorError) throw plan.groups;
+  const omissions = yield* findOmissions(context, settings, plan);
+  const obstacles = [...plan.problems, ...omissions.problems].map(({ message }) => message);
+  const { nodesWithoutSource } = yield* context.progress.collect();
+  if (nodesWithoutSource.length > 0) {
+    obstacles.push(
+      `set chronik.mirror.bootstrap.servers on node ${listOf(nodesWithoutSource.map(String))} too, and restart it`,
+    );
+  }
+  for (const pattern of request.topics ?? []) {
+    const exists = pattern === "*" || plan.source.topics.some(({ name }) => matches(pattern, name!));
+    if (!exists) obstacles.push(`the source shows no topic that matches ${pattern}`);
+  }
+  const isStarted = obstacles.length === 0 && !request.dryRun;
+  if (isStarted) {
+    const entries = [settingsEntry(settings), ...forgotten.map((name) => promotedEntry(name, null))];
+    yield* commit(services, { ...NO_CHANGE, expected: expectedSettings(image), replace: previous === null, entries });
+    services.ports.logger.info("the mirror was started", { sourceClusterId: settings.sourceClusterId });
+  }
+  const names = new Set(plan.topics.map(({ source }) => source.name));
+  return {
+    isStarted,
+    settings: describeSettings(settings),
+    topics: plan.topics.map(({ source: { name, partitions }, command }) => {
+      return { name, partitionCount: partitions.length, isNew: command?.kind === "createTopic" };
+    }),
+    groupCount: plan.groups.groups.filter(({ offsets }) => offsets.keys().some((topic) => names.has(topic))).length,
+    aclCount: plan.acls.count,
+    quotaCount: plan.quotas.count,
+    notes: [...plan.notes, ...omissions.notes],
+    obstacles,
+  };
+}
+
+/** Stops the copying, and acknowledges the late writes. Without read-only topics, nothing of the mirror remains. */
+export function* stop(services: ReplicaServices): Task<ResponseInputOf<typeof stopMirror>> {
+  const image = services.image();
+  const settings = settingsOf(image);
+  const readOnlyTopicCount = mirrorTopics(image).length;
+  if (settings === null) return { readOnlyTopicCount };
+  const late = [...promotedTopics(image)].filter(([, { hasLateWrites }]) => hasLateWrites);
+  const kept = [
+    settingsEntry({ ...settings, state: "stopped" }),
+    ...late.map(([name, { sourceTopicId }]) => promotedEntry(name, { sourceTopicId, endOffsets: [] })),
+  ];
+  const replace = readOnlyTopicCount === 0;
+  yield* commit(services, { ...NO_CHANGE, expected: expectedSettings(image), replace, entries: replace ? [] : kept });
+  services.ports.logger.info("the mirror was stopped", { readOnlyTopicCount });
+  return { readOnlyTopicCount };
+}
+
+export function describeSettings(
+  settings: MirrorSettings,
+): NonNullable<ResponseInputOf<typeof startMirror>["settings"]> {
+  const { sourceClusterId, topics, excludedTopics, skippedParts, bytesPerSecond, keepsRecords } = settings;
+  const lists = { topics: [...topics], excludedTopics: [...excludedTopics], skippedParts: [...skippedParts] };
+  return { sourceClusterId, ...lists, bytesPerSecond, keepsRecords };
+}
+
+function withChanges(
+  previous: Omit<MirrorSettings, "state" | "sourceClusterId">,
+  request: Request,
+): Omit<MirrorSettings, "state" | "sourceClusterId"> {
+  const { topics, excludedTopics, skippedParts, bytesPerSecond, keepsRecords, sinceMs } = request;
+  const malformed = [...(topics ?? []), ...(excludedTopics ?? [])].find((pattern) => !PATTERN.test(pattern));
+  if (malformed !== undefined) throw invalid(`${malformed.slice(0, 300)} is neither a topic name nor a pattern with *`);
+  if (topics?.length === 0) throw invalid("the list of topics is empty");
+  const unknown = skippedParts?.find((part) => !MIRROR_PARTS.includes(part as MirrorPart));
+  if (unknown !== undefined)
+    throw invalid(`cannot skip ${unknown.slice(0, 300)}; choose from ${MIRROR_PARTS.join(", ")}`);
+  return {
+    topics: topics ?? previous.topics,
+    excludedTopics: excludedTopics ?? previous.excludedTopics,
+    skippedParts: (skippedParts as MirrorPart[] | null) ?? previous.skippedParts,
+    bytesPerSecond: bytesPerSecond < 0 ? previous.bytesPerSecond : Math.min(bytesPerSecond, Number.MAX_SAFE_INTEGER),
+    keepsRecords: keepsRecords < 0 ? previous.keepsRecords : keepsRecords > 0,
+    sinceMs: sinceMs < 0 ? previous.sinceMs : Math.min(sinceMs, Number.MAX_SAFE_INTEGER),
+  };
+}

@@ -1,0 +1,4 @@
+/** Read-only copies of the topics of another cluster, at the same offsets. */
+
+export type { MirrorSource } from "./ports.ts";
+export { type MirrorSubsystem, mirrorSubsystem } from "./subsystem.ts";

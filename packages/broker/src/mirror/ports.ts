@@ -1,0 +1,31 @@
+import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
+import type { Address } from "../ports.ts";
+
+/** The cluster that a node may mirror, as the node's own configuration defines it. It has no stability guarantee. */
+export interface MirrorSource {
+  /** Calls `done` once, asynchronously, with the bootstrap servers or with what is wrong with the configuration. */
+  listServers(done: (servers: readonly Address[] | Error) => void): void;
+  /** Starts to connect and to authenticate. Requests wait for that. */
+  connect(address: Address): SourceConnection;
+}
+
+export interface SourceRequestOptions {
+  readonly versionMin?: number;
+  readonly versionMax?: number;
+}
+
+export interface SourceConnection {
+  /** False once the connection accepts no further requests. It closes when those in flight have completed. */
+  readonly isOpen: boolean;
+  /**
+   * Sends a request in the highest version that both sides support. Calls `done` once, asynchronously, and with an
+   * error if no response arrives in time. The caller may modify the records of the response.
+   */
+  request<Api extends AnyApi>(
+    api: Api,
+    body: RequestInputOf<Api>,
+    options: SourceRequestOptions,
+    done: (response: ResponseOf<Api> | Error) => void,
+  ): void;
+  close(): void;
+}

@@ -1,0 +1,99 @@
+/** The entries of `MetadataImage.mirror`, which are JSON. They are stored, so members can only be added. */
+import type { MirrorPart } from "@chronik/kafka-protocol/internal";
+import {
+  type MetadataImage,
+  MIRROR_SETTINGS,
+  SCHEMAS_TOPIC,
+  type TopicImage,
+  type TopicMirror,
+} from "../metadata/index.ts";
+
+const PROMOTED_PREFIX = "promoted ";
+
+/** See `operations/mirror.ts` in `@chronik/kafka-protocol`. */
+export interface MirrorSettings {
+  /** After `promoted`, the source is only watched for late writes. */
+  readonly state: "following" | "stopped" | "promoted";
+  readonly sourceClusterId: string;
+  readonly topics: readonly string[];
+  readonly excludedTopics: readonly string[];
+  readonly skippedParts: readonly MirrorPart[];
+  readonly bytesPerSecond: number;
+  readonly keepsRecords: boolean;
+  readonly sinceMs: number;
+}
+
+/** A topic that is no longer copied, even if it is deleted here. */
+export interface PromotedTopic {
+  readonly sourceTopicId: string;
+  /** By partition, where the copy ended; −1 if that is unknown. Empty once the source is no longer watched. */
+  readonly endOffsets: readonly number[];
+  /** Whether the source has been seen beyond these offsets. */
+  readonly hasLateWrites?: true;
+}
+
+export type MirrorTopic = TopicImage & { readonly mirror: TopicMirror };
+
+const parsed = new WeakMap<object, MirrorSettings>();
+
+export function settingsOf({ mirror }: MetadataImage): MirrorSettings | null {
+  return mirror === undefined
+    ? null
+    : parsed.getOrInsertComputed(mirror, () => JSON.parse(mirror.get(MIRROR_SETTINGS)!));
+}
+
+/** Returns the value for a command that must apply only while the settings are those of the image. */
+export function expectedSettings({ mirror }: MetadataImage): string {
+  return mirror?.get(MIRROR_SETTINGS) ?? "";
+}
+
+export function settingsEntry(settings: MirrorSettings): { name: string; value: string } {
+  return { name: MIRROR_SETTINGS, value: JSON.stringify(settings) };
+}
+
+export function promotedTopics({ mirror }: MetadataImage): Map<string, PromotedTopic> {
+  const entries = [...(mirror ?? [])].filter(([name]) => name.startsWith(PROMOTED_PREFIX));
+  return new Map(entries.map(([name, value]) => [name.slice(PROMOTED_PREFIX.length), JSON.parse(value)]));
+}
+
+/** @param promoted Null removes the entry. */
+export function promotedEntry(topic: string, promoted: PromotedTopic | null): { name: string; value: string } {
+  return { name: PROMOTED_PREFIX + topic, value: promoted === null ? "" : JSON.stringify(promoted) };
+}
+
+/** Returns the read-only topics by name, including those that have stopped. */
+export function mirrorTopics(image: MetadataImage): MirrorTopic[] {
+  if (image.mirror === undefined) return [];
+  const topics = [...image.topics.values()].filter((topic): topic is MirrorTopic => topic.mirror !== undefined);
+  return topics.sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+export function followedTopics(image: MetadataImage): MirrorTopic[] {
+  return mirrorTopics(image).filter(({ mirror }) => mirror.stopReason === undefined);
+}
+
+/** Returns whether the settings ask for a topic. The topics of the source's own brokers count only if they are named. */
+export function isSelected({ topics, excludedTopics, skippedParts }: MirrorSettings, name: string): boolean {
+  if (excludedTopics.some((pattern) => matches(pattern, name))) return false;
+  if (name === SCHEMAS_TOPIC) return !skippedParts.includes("schemas");
+  return isVendorTopic(name) ? topics.includes(name) : topics.some((pattern) => matches(pattern, name));
+}
+
+export function isVendorTopic(name: string): boolean {
+  return name.startsWith("__") || name.startsWith("_confluent");
+}
+
+/** Returns whether a name matches a pattern in which `*` stands for any text. */
+export function matches(pattern: string, name: string): boolean {
+  const [first = "", ...parts] = pattern.split("*");
+  const last = parts.pop();
+  if (last === undefined) return name === pattern;
+  if (!name.startsWith(first)) return false;
+  let position = first.length;
+  for (const part of parts) {
+    position = name.indexOf(part, position);
+    if (position < 0) return false;
+    position += part.length;
+  }
+  return name.slice(position).endsWith(last);
+}

@@ -1,0 +1,104 @@
+import { type AnyApi, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
+import { describeMirror, promoteMirror, startMirror, stopMirror } from "@chronik/kafka-protocol/internal";
+import type { Scope, Task } from "@chronik/wal/internal";
+import type { ReplicaServices } from "../partitions/index.ts";
+import { type Handler, handler } from "../requests/index.ts";
+import type { Subsystem } from "../subsystem/index.ts";
+import type { ControlContext } from "./control/context.ts";
+import { MirrorController } from "./control/mirror-controller.ts";
+import { attempt, MirrorError } from "./error.ts";
+import { checkCopies, checkMirror, checkRounds } from "./findings.ts";
+import type { MirrorSource } from "./ports.ts";
+import { ProgressExchange } from "./progress.ts";
+import { RecordCopier } from "./records/record-copier.ts";
+import { settingsOf } from "./settings.ts";
+
+export interface MirrorSubsystem extends Subsystem {
+  readonly copier: RecordCopier;
+  readonly progress: ProgressExchange;
+  /** Null unless this node is the controller. */
+  controller(): MirrorController | null;
+}
+
+const NOT_CONTROLLER = new MirrorError("this node is not the controller", errorCodes.NOT_CONTROLLER);
+
+/**
+ * Keeps read-only copies of the topics of another cluster. Each partition's leader copies its records (`records/`), and
+ * the controller everything else (`control/`).
+ */
+export function mirrorSubsystem(
+  services: ReplicaServices,
+  { source, storeOffsets }: { readonly source: MirrorSource | undefined } & Pick<ControlContext, "storeOffsets">,
+): MirrorSubsystem {
+  const copier = new RecordCopier(services, source);
+  const progress = new ProgressExchange(services, copier, source);
+  let controller: MirrorController | null = null;
+  let registered: Scope | null = null;
+  let copying: { readonly scope: Scope; readonly clusterId: string } | null = null;
+
+  function update(): void {
+    const settings = settingsOf(services.image());
+    const clusterId = settings?.state === "following" ? settings.sourceClusterId : undefined;
+    if (registered === null || registered.isClosed) return;
+    controller?.update();
+    if (copying?.clusterId === clusterId) return;
+    copying?.scope.close();
+    copying = clusterId === undefined ? null : { scope: registered.child(), clusterId };
+    if (copying !== null) copier.run(copying.scope, settings!);
+  }
+
+  function serve<Api extends AnyApi>(
+    api: Api,
+    run: (controller: MirrorController, request: RequestOf<Api>) => Task<ResponseInputOf<Api>>,
+  ): Handler<Api> {
+    return handler(api, (request, _context, respond) => {
+      const finish = (result: ResponseInputOf<Api> | MirrorError) => {
+        const failure = result instanceof MirrorError && { errorCode: result.code, errorMessage: result.message };
+        respond((failure || result) as ResponseInputOf<Api>);
+      };
+      if (controller === null) return finish(NOT_CONTROLLER);
+      const scope = controller.scope.child();
+      let outcome: ResponseInputOf<Api> | MirrorError = NOT_CONTROLLER;
+      scope.onEnd(() => finish(outcome));
+      scope.run(attempt(run(controller, request)), (result) => {
+        outcome = result;
+        scope.close();
+      });
+    });
+  }
+
+  return {
+    copier,
+    progress,
+    controller: () => controller,
+    peerHandlers: [progress.peerHandler],
+    addHandlers: (add) =>
+      add(
+        serve(startMirror, (each, request) => each.start(request)),
+        serve(describeMirror, (each) => each.describe()),
+        serve(promoteMirror, (each, request) => each.promote(request)),
+        serve(stopMirror, (each) => each.stop()),
+      ),
+    onMetadata({ before, after }) {
+      if (before.mirror !== after.mirror) update();
+    },
+    *findings() {
+      const image = services.image();
+      if (image.mirror === undefined) return;
+      const nowMs = services.ports.clock.nowMs();
+      yield* checkMirror(image);
+      yield* checkCopies(image, { nodeId: services.options.nodeId, nowMs }, progress.local(), copier.skipped.values());
+      if (controller !== null) yield* checkRounds(image, nowMs, controller.state);
+    },
+    whileRegistered(lifetime) {
+      registered = lifetime;
+      progress.serve(lifetime);
+      update();
+    },
+    whileController(lifetime) {
+      controller = new MirrorController({ services, progress, storeOffsets, source }, lifetime);
+      lifetime.onEnd(() => (controller = null));
+      update();
+    },
+  };
+}
