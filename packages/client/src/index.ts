@@ -76,6 +76,8 @@ export {
   newestReport,
 } from "./health.ts";
 export { isDiskLow } from "./low-disk.ts";
+// Mirrors.
+export * from "./mirror/mirror.ts";
 export { readHealth, readNodeReport } from "./node-report.ts";
 // Job queues.
 export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
