@@ -1,5 +1,6 @@
 import { type BrokerNodeInit, type BrokerOptions, type BrokerPorts, STANDARD_TOPIC_CONFIG } from "@chronik/broker";
 import type { StorageTuning } from "@chronik/broker/testing";
+import type { Sockets } from "@chronik/transport-tcp";
 import type { DiskLatency } from "../machine/latency-device.ts";
 
 /** Parameters of a simulated cluster. All have defaults that suit most tests. */
@@ -25,6 +26,10 @@ export interface ClusterKnobs {
   /** Default: no backup. */
   readonly createBackup?: BrokerNodeInit["createBackup"];
   readonly createTierReader?: BrokerNodeInit["createTierReader"];
+  /** Returns the source of a starting node's mirror, which uses the ports of that process. Default: no source. */
+  readonly mirrorSourceOf?: (
+    ports: Pick<BrokerPorts, "clock" | "timers"> & { readonly sockets: Sockets },
+  ) => BrokerNodeInit["mirrorSource"];
   /** Default: the codec in `run-length-codec.ts`. */
   readonly codecs?: Pick<BrokerPorts, "decompression" | "gzip">;
   /** Default: recent records are read synchronously. */

@@ -28,6 +28,8 @@ export interface Request<Api extends AnyApi> {
   readonly body: (version: number) => RequestInputOf<Api>;
   /** Measured from the call to `send`. Default: the connection's timeout. */
   readonly timeoutMs?: number;
+  /** Narrows the versions that may be negotiated. */
+  readonly versions?: { readonly versionMin?: number; readonly versionMax?: number };
   /** Whether the broker sends a response. Default true. */
   readonly expectsResponse?: boolean;
   readonly done: (response: RequestOutcome<Api>) => void;
@@ -147,11 +149,11 @@ export class BrokerConnection {
   }
 
   #transmit(pending: Pending): void {
-    const { api } = pending.request;
+    const { api, versions } = pending.request;
     const range = this.#ranges!.get(api.key);
     const cap = this.#options.versionMax[api.name] ?? Number.POSITIVE_INFINITY;
-    const version = Math.min(api.versionMax, range?.maxVersion ?? -1, cap);
-    if (range === undefined || version < Math.max(api.versionMin, range.minVersion)) {
+    const version = Math.min(api.versionMax, versions?.versionMax ?? cap, range?.maxVersion ?? -1, cap);
+    if (range === undefined || version < Math.max(api.versionMin, versions?.versionMin ?? 0, range.minVersion)) {
       pending.timer.cancel();
       const reason = `the broker and this client have no common version of ${api.name}`;
       this.#options.lifecycle.after(0, () => pending.request.done({ kind: "failed", sent: false, reason }));

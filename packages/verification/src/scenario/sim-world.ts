@@ -221,7 +221,7 @@ export class SimWorld {
   }
 }
 
-function throwAsViolation(node: number, error: unknown): never {
+export function throwAsViolation(node: number, error: unknown): never {
   if (error instanceof Violation) throw error;
   throw new Violation("a node's code throws", `node ${node}: ${String((error as Error).stack ?? error)}`);
 }
@@ -320,7 +320,7 @@ export function clusterKnobs(knobs: Knobs, share: ShareLimits | undefined) {
   };
 }
 
-function observedPartsOf({ log, storage, services }: NodeAssembly): ObservedNode {
+export function observedPartsOf({ log, storage, services }: NodeAssembly): ObservedNode {
   return {
     loop: log.loop,
     metadata: log.metadata,

@@ -26,16 +26,21 @@ export class TestCluster {
     keepTrace?: boolean;
     hooks?: ClusterHooks;
     queue?: EventQueue;
+    /** A cluster with other node ids, whose time, network and trace are shared. */
+    neighbor?: TestCluster;
   }) {
-    const { queue = new EventQueue() } = options;
+    const { neighbor, queue = neighbor?.queue ?? new EventQueue() } = options;
     this.queue = queue;
     this.streams = new RandomStreams(options.seed);
-    this.trace = new Trace({ clock: queue, keep: options.keepTrace ?? false, noise: new Set(["run"]) });
-    this.network = new SimNetwork({
-      queue,
-      streams: this.streams,
-      onDelivered: (host, byteCount) => this.trace.event(0, "delivered", byteCount, 0, () => host),
-    });
+    this.trace =
+      neighbor?.trace ?? new Trace({ clock: queue, keep: options.keepTrace ?? false, noise: new Set(["run"]) });
+    this.network =
+      neighbor?.network ??
+      new SimNetwork({
+        queue,
+        streams: this.streams,
+        onDelivered: (host, byteCount) => this.trace.event(0, "delivered", byteCount, 0, () => host),
+      });
     this.cluster = new SimCluster({
       queue,
       streams: this.streams,
