@@ -7,6 +7,7 @@ import type { DocumentedCommand } from "./documented-command.ts";
 import { addFeatureCommands } from "./features/commands.ts";
 import { addGroupCommands } from "./groups/commands.ts";
 import { addMemberCommands } from "./members/commands.ts";
+import { addMirrorCommands } from "./mirror/commands.ts";
 import { addPartitionCommands } from "./partitions/commands.ts";
 import { addQueueCommands } from "./queues/commands.ts";
 import { addQuotaCommands } from "./quotas/commands.ts";
@@ -50,6 +51,7 @@ export function addClientCommands(program: DocumentedCommand): { readonly member
   addConfigCommands(program);
   addFeatureCommands(program);
   addBackupCommands(program);
+  addMirrorCommands(program);
   addCompareCommand(program);
   return { member };
 }

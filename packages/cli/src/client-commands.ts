@@ -24,6 +24,10 @@ export {
 } from "./groups/group-commands.ts";
 export { drainMembers } from "./members/drain.ts";
 export { demoteMember, listMembers, promoteMember, removeMember } from "./members/member-commands.ts";
+export { promoteMirrorCommand } from "./mirror/promote.ts";
+export { startMirrorCommand } from "./mirror/start.ts";
+export { mirrorStatusCommand } from "./mirror/status.ts";
+export { stopMirrorCommand } from "./mirror/stop.ts";
 export { acknowledgeLoss } from "./partitions/acknowledge-loss.ts";
 export { listPartitions } from "./partitions/list-partitions.ts";
 export { redriveCommand, showDeadLetters } from "./queues/dead-letter-commands.ts";

@@ -70,3 +70,8 @@ export function parsePrincipal(text: string): string {
   const name = parseName(text.replace(/^user:/i, ""));
   return name === text && /^\w+:/.test(text) ? text : `User:${name}`;
 }
+
+export function parseTopicPattern(text: string): string {
+  if (/^[\w.*-]{1,249}$/.test(text) && text !== "." && text !== "..") return text;
+  throw new InvalidArgumentError("It must be a topic name, in which * stands for any text.");
+}

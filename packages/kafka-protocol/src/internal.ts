@@ -30,3 +30,4 @@ export { partitionOf } from "./records/partitioner.ts";
 export { decompressPayload, lazyRecords } from "./records/record.ts";
 export { producerSnapshotSize } from "./storage/producer-snapshot.ts";
 export * from "./storage/transaction-snapshot.ts";
+export * from "./topic-patterns.ts";

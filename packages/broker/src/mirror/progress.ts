@@ -136,15 +136,4 @@ export class ProgressExchange {
   }
 }
 
-/** Returns the lag of a topic from that of its partitions. It is unknown if that of one partition is. */
-export function totalLag(partitions: readonly (PartitionProgress | undefined)[]): {
-  lagOffsets: number;
-  lagMs: number;
-} {
-  let [lagOffsets, lagMs] = [0, 0];
-  for (const { lagOffsets: offsets, lagMs: ms } of partitions.map((each) => each ?? { lagOffsets: -1, lagMs: -1 })) {
-    lagOffsets = Math.min(lagOffsets, offsets) < 0 ? -1 : lagOffsets + offsets;
-    lagMs = Math.min(lagMs, ms) < 0 ? -1 : Math.max(lagMs, ms);
-  }
-  return { lagOffsets, lagMs };
-}
+export { totalLag } from "@chronik/kafka-protocol/internal";

@@ -1,5 +1,5 @@
 /** The entries of `MetadataImage.mirror`, which are JSON. They are stored, so members can only be added. */
-import type { MirrorPart } from "@chronik/kafka-protocol/internal";
+import { type MirrorPart, matchesPattern, selectsTopic } from "@chronik/kafka-protocol/internal";
 import {
   type MetadataImage,
   MIRROR_SETTINGS,
@@ -74,26 +74,7 @@ export function followedTopics(image: MetadataImage): MirrorTopic[] {
 
 /** Returns whether the settings ask for a topic. The topics of the source's own brokers count only if they are named. */
 export function isSelected({ topics, excludedTopics, skippedParts }: MirrorSettings, name: string): boolean {
-  if (excludedTopics.some((pattern) => matches(pattern, name))) return false;
+  if (excludedTopics.some((pattern) => matchesPattern(pattern, name))) return false;
   if (name === SCHEMAS_TOPIC) return !skippedParts.includes("schemas");
-  return isVendorTopic(name) ? topics.includes(name) : topics.some((pattern) => matches(pattern, name));
-}
-
-export function isVendorTopic(name: string): boolean {
-  return name.startsWith("__") || name.startsWith("_confluent");
-}
-
-/** Returns whether a name matches a pattern in which `*` stands for any text. */
-export function matches(pattern: string, name: string): boolean {
-  const [first = "", ...parts] = pattern.split("*");
-  const last = parts.pop();
-  if (last === undefined) return name === pattern;
-  if (!name.startsWith(first)) return false;
-  let position = first.length;
-  for (const part of parts) {
-    position = name.indexOf(part, position);
-    if (position < 0) return false;
-    position += part.length;
-  }
-  return name.slice(position).endsWith(last);
+  return selectsTopic(topics, name);
 }

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from "commander";
 import { addRegistryOption } from "../connection-options.ts";
 import type { DocumentedCommand } from "../documented-command.ts";
 import { lazyAction } from "../load-client-commands.ts";
-import { clientCommand, collecting, parseName } from "../options.ts";
+import { clientCommand, collecting, parseName, parseTopicPattern } from "../options.ts";
 
 /** `chronik compare`. */
 export function addCompareCommand(program: DocumentedCommand): void {
@@ -52,11 +52,6 @@ export function addCompareCommand(program: DocumentedCommand): void {
     )
     .example("List the differences", "chronik compare kafka-1:9092 --json | jq '.differences[]'")
     .action(lazyAction("compareCommand"));
-}
-
-function parseTopicPattern(text: string): string {
-  if (/^[\w.*-]{1,249}$/.test(text) && text !== "." && text !== "..") return text;
-  throw new InvalidArgumentError("It must be a topic name, in which * stands for any text.");
 }
 
 function parsePart(text: string): ComparedPart {

@@ -28,7 +28,7 @@ export async function compareCommand(otherServers: string, flags: CompareFlags, 
       topics: flags.topic ?? [],
       skip,
       registries: skip.includes("schemas") ? {} : await findRegistries(first, other, flags),
-      onProgress: (state) => progress.show(state),
+      onProgress: (state) => progress.update(state),
     });
     progress.clear();
     try {

@@ -2,11 +2,10 @@
 import { randomUUID } from "node:crypto";
 import { UsageError } from "@chronik/common";
 import { describeLogDirs, errorCodes, metadata } from "@chronik/kafka-protocol";
+import { selectsTopic } from "@chronik/kafka-protocol/internal";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { unlessUnsupported } from "../unsupported.ts";
 import { type Both, type PartReport, readBoth, SIDES } from "./comparison.ts";
-
-const INTERNAL = /^(__|_confluent)/;
 
 export interface SelectedTopics {
   /** The partition counts of the selected topics that neither cluster hides. */
@@ -20,9 +19,7 @@ export interface SelectedTopics {
  * for any text. An internal topic is selected only by its exact name.
  */
 export function topicMatcher(patterns: readonly string[]): (topic: string) => boolean {
-  const wildcards = (patterns.length === 0 ? ["*"] : patterns).filter(isPattern);
-  return (topic) =>
-    patterns.includes(topic) || (!INTERNAL.test(topic) && wildcards.some((pattern) => matches(pattern, topic)));
+  return (topic) => selectsTopic(patterns.length === 0 ? ["*"] : patterns, topic);
 }
 
 /**
@@ -96,17 +93,4 @@ async function readStoredTopics(cluster: Cluster, broker: number): Promise<strin
 
 function isPattern(text: string): boolean {
   return text.includes("*");
-}
-
-/** Takes linear time for each `*`, unlike a regular expression. */
-function matches(pattern: string, topic: string): boolean {
-  const [prefix, ...parts] = pattern.split("*");
-  const suffix = parts.pop()!;
-  let position = prefix!.length;
-  for (const part of parts) {
-    const found = topic.indexOf(part, position);
-    if (found < 0) return false;
-    position = found + part.length;
-  }
-  return topic.startsWith(prefix!) && topic.endsWith(suffix) && position <= topic.length - suffix.length;
 }

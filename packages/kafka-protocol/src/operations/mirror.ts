@@ -38,6 +38,22 @@ const lag = {
   lagMs: int64({ default: -1 }),
 } as const;
 
+/** See `lag`. */
+export interface MirrorLag {
+  readonly lagOffsets: number;
+  readonly lagMs: number;
+}
+
+/** Returns the lag of several partitions or topics together. It is unknown if that of one of them is. */
+export function totalLag(parts: readonly (MirrorLag | undefined)[]): MirrorLag {
+  let [lagOffsets, lagMs] = [0, 0];
+  for (const { lagOffsets: offsets, lagMs: ms } of parts.map((each) => each ?? { lagOffsets: -1, lagMs: -1 })) {
+    lagOffsets = Math.min(lagOffsets, offsets) < 0 ? -1 : lagOffsets + offsets;
+    lagMs = Math.min(lagMs, ms) < 0 ? -1 : Math.max(lagMs, ms);
+  }
+  return { lagOffsets, lagMs };
+}
+
 /** Plans a mirror and starts it, or resumes or changes the existing one. Null and −1 keep a setting or its default. */
 export const startMirror = defineOperation({
   key: 20_017,

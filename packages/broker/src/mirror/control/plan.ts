@@ -5,11 +5,12 @@ import {
   errorCodes,
   type MetadataResponse,
 } from "@chronik/kafka-protocol";
+import { isVendorTopic } from "@chronik/kafka-protocol/internal";
 import { mapTasks, type Task } from "@chronik/wal/internal";
 import { type MetadataCommand, SCHEMAS_TOPIC, scramUsers } from "../../metadata/index.ts";
 import { commit } from "../commit.ts";
 import { attempt, MirrorError } from "../error.ts";
-import { expectedSettings, isSelected, isVendorTopic, type MirrorSettings } from "../settings.ts";
+import { expectedSettings, isSelected, type MirrorSettings } from "../settings.ts";
 import { NO_GROUPS, readGroups, type SourceGroups } from "../source/groups.ts";
 import { type AccessPlan, NO_ACCESS_PLAN, planAcls, planQuotas } from "./access.ts";
 import { type ControlContext, listOf, type Problem } from "./context.ts";

@@ -1,6 +1,7 @@
 /** Makes mirror topics writable. */
 import { errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { promoteMirror } from "@chronik/kafka-protocol/internal";
+import { matchesPattern } from "@chronik/kafka-protocol/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
 import { OFFSETS_TOPIC, SCHEMA_ID_GAP, SCHEMAS_TOPIC } from "../../metadata/index.ts";
 import { commit } from "../commit.ts";
@@ -10,7 +11,6 @@ import {
   expectedSettings,
   type MirrorSettings,
   type MirrorTopic,
-  matches,
   mirrorTopics,
   promotedEntry,
   promotedTopics,
@@ -34,9 +34,12 @@ type Response = ResponseInputOf<typeof promoteMirror>;
 export function* promote(context: ControlContext, settings: MirrorSettings, request: Request): Task<Response> {
   const image = context.services.image();
   const [promoted, readOnly] = [[...promotedTopics(image).keys()], mirrorTopics(image).map(({ name }) => name)];
-  const unknown = request.topics?.find((pattern) => ![...readOnly, ...promoted].some((name) => matches(pattern, name)));
+  const unknown = request.topics?.find(
+    (pattern) => ![...readOnly, ...promoted].some((name) => matchesPattern(pattern, name)),
+  );
   if (unknown !== undefined) throw invalid(`no mirror topic matches ${unknown}`);
-  const includes = ({ name }: { name: string }) => request.topics?.some((pattern) => matches(pattern, name)) ?? true;
+  const includes = ({ name }: { name: string }) =>
+    request.topics?.some((pattern) => matchesPattern(pattern, name)) ?? true;
   const isDone = request.topics === null ? settings.state === "promoted" : !mirrorTopics(image).some(includes);
   if (isDone) return { notes: ["the topics have already been promoted"] };
   const promotion = { context, settings, request, includes, expected: expectedSettings(image) };

@@ -1,6 +1,12 @@
 /** Starts, changes and stops a mirror. */
 import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
-import { MIRROR_PARTS, type MirrorPart, type startMirror, type stopMirror } from "@chronik/kafka-protocol/internal";
+import {
+  MIRROR_PARTS,
+  type MirrorPart,
+  matchesPattern,
+  type startMirror,
+  type stopMirror,
+} from "@chronik/kafka-protocol/internal";
 import type { Task } from "@chronik/wal/internal";
 import { LEVELS, type MetadataImage, topicNamed } from "../../metadata/index.ts";
 import type { ReplicaServices } from "../../partitions/index.ts";
@@ -9,7 +15,6 @@ import { invalid, MirrorError } from "../error.ts";
 import {
   expectedSettings,
   type MirrorSettings,
-  matches,
   mirrorTopics,
   promotedEntry,
   promotedTopics,
@@ -67,7 +72,7 @@ export function* start(context: ControlContext, request: Request): Task<Response
     );
   }
   for (const pattern of request.topics ?? []) {
-    const exists = pattern === "*" || plan.source.topics.some(({ name }) => matches(pattern, name!));
+    const exists = pattern === "*" || plan.source.topics.some(({ name }) => matchesPattern(pattern, name!));
     if (!exists) obstacles.push(`the source shows no topic that matches ${pattern}`);
   }
   const isStarted = obstacles.length === 0 && !request.dryRun;
