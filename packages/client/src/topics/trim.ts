@@ -1,5 +1,8 @@
 import { deleteRecords, errorCodes } from "@chronik/kafka-protocol";
+import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
+import { describeMirror } from "../mirror/mirror.ts";
+import { unlessUnsupported } from "../unsupported.ts";
 import { findLeaders, type TopicPartition } from "./partitions.ts";
 import { requireUnprotected } from "./protection.ts";
 
@@ -35,8 +38,22 @@ async function trimOnLeader(cluster: Cluster, leader: number, trims: readonly Tr
   for (const { name: topic, partitions } of response.topics) {
     for (const { partitionIndex: partition, errorCode } of partitions) {
       if (errorCode in REASONS) await requireUnprotected(cluster, topic);
+      if (errorCode === errorCodes.POLICY_VIOLATION) await requireWritable(cluster, topic);
       const errorMessage = errorCode === errorCodes.REQUEST_TIMED_OUT ? UNCONFIRMED : (REASONS[errorCode] ?? null);
       cluster.checkResponse(deleteRecords, { topic, partition }, { errorCode, errorMessage });
     }
   }
+}
+
+/** @throws ClientError if the topic is a read-only mirror, or if it may be one and this client may not find out. */
+async function requireWritable(cluster: Cluster, topic: string): Promise<void> {
+  const kafkaCode = errorCodes.POLICY_VIOLATION;
+  const mirror = await unlessUnsupported(describeMirror(cluster)).catch((cause: unknown) => {
+    if (!(cause instanceof ClientError)) throw cause;
+    const message = `topic ${topic}: ${REASONS[kafkaCode]}, and if the topic is not a read-only mirror`;
+    throw new ClientError("REFUSED", message, { cause, kafkaCode });
+  });
+  if (!mirror?.topics.some(({ name, state }) => name === topic && state !== "promoted")) return;
+  const message = `topic ${topic} is a read-only mirror; delete the records at its source, or run chronik mirror promote`;
+  throw new ClientError("REFUSED", message, { kafkaCode });
 }
