@@ -29,9 +29,12 @@ export function countTopics(topics: readonly { readonly partitionCount: number }
   return `${counted(topics.length, "topic")} with ${counted(partitionCount, "partition")}`;
 }
 
+/** A mirror has at least one pattern, so an empty list means that the cluster withholds the patterns. */
+const HIDDEN = "(shown only with Alter on the cluster)";
+
 const SETTINGS: Readonly<Record<string, (settings: MirrorSettings) => string>> = {
-  included: ({ topics }) => topics.join(", "),
-  excluded: ({ excludedTopics }) => excludedTopics.join(", ") || "none",
+  included: ({ topics }) => topics.join(", ") || HIDDEN,
+  excluded: ({ topics, excludedTopics }) => (topics.length === 0 ? HIDDEN : excludedTopics.join(", ") || "none"),
   skipped: ({ skippedParts }) => skippedParts.join(", ") || "none",
   rate: ({ bytesPerSecond }) => (bytesPerSecond === 0 ? "unlimited" : `${formatBytes(bytesPerSecond)}/s per node`),
   retention: ({ keepsRecords }) => (keepsRecords ? "this cluster's own" : "follows the source"),

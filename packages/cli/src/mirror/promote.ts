@@ -156,9 +156,14 @@ function preview({ flags, output }: Promotion, lines: readonly string[]): void {
 }
 
 /** Prints the result of a promotion that succeeded, or that would. */
-function report({ flags, output }: Promotion, response: MirrorPromotion, details: readonly string[]): number {
+function report(
+  { flags, output, topics: selected }: Promotion,
+  response: MirrorPromotion,
+  details: readonly string[],
+): number {
   const { topics, notes } = response;
-  const subject = topics.length === 0 ? "the mirror" : counted(topics.length, "topic");
+  // The response to a repeated request lists no topics.
+  const subject = counted(topics.length || selected.length, "topic");
   const steps = [
     "Start the clients of these topics against this cluster.",
     "Run chronik mirror status, which reports records that are still written to the source.",
