@@ -93,6 +93,11 @@ const benchmarks: Record<string, Benchmark> = {
     package: "@chronik/server",
     file: "tools/bench/cluster/shares.ts",
   },
+  mirror: {
+    what: "Compare a mirror of Apache Kafka with MirrorMaker 2, and measure its lag, memory and promotion",
+    package: "@chronik/server",
+    file: "tools/bench/mirror/main.ts",
+  },
   queue: {
     what: "Compare the job queue with BullMQ on Redis, with and without a million delayed jobs",
     // Its build follows that of the server, on which it depends.
