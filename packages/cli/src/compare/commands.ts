@@ -34,9 +34,10 @@ export function addCompareCommand(program: DocumentedCommand): void {
         "configs and records.",
     )
     .detail(
-      "Two differences are harmless and appear as notes: records that one cluster has deleted under its retention " +
-        "settings, and compaction at different times, if the latest value of each key agrees. Records that are " +
-        "written after the start are not compared, so stop the clients for a final check.",
+      "Three differences are harmless and appear as notes: records that one cluster has deleted under its retention " +
+        "settings; compaction at different times, if the latest value of each key agrees; and a missing schedule " +
+        "topic, if it has no delayed jobs or schedules. Records that are written after the start are not compared, " +
+        "so stop the clients for a final check.",
     )
     .detail(
       "Whatever cannot be read, for example because of a missing permission, an offline partition or an open " +

@@ -1,4 +1,4 @@
-import { counted, UsageError } from "@chronik/common";
+import { UsageError } from "@chronik/common";
 import { errorCodes, metadata } from "@chronik/kafka-protocol";
 import { type Cluster, withRetries } from "../cluster.ts";
 import type { TopicPartition } from "../topics/partitions.ts";
@@ -21,6 +21,7 @@ import { compareRecords, type RecordProgress } from "./records.ts";
 import { compareRegistries, readRegistries, type SchemaSource } from "./schemas.ts";
 import { compareTopicConfigs, readRecordConfigs } from "./topic-configs.ts";
 import { selectTopics } from "./topic-selection.ts";
+import { compareTopics } from "./topics.ts";
 
 const SCHEMAS_TOPIC = "_schemas";
 
@@ -78,12 +79,7 @@ export async function compareClusters(
     { patterns, excluded: SCHEMAS_TOPIC },
     topicReport,
   );
-  topicReport.compareValues(
-    mapBoth(
-      partitionCounts,
-      (own) => new Map(own.entries().map(([name, n]) => [`topic ${name}`, counted(n, "partition")])),
-    ),
-  );
+  if (!skipped.includes("topics")) await compareTopics(clusters, partitionCounts, topicReport);
   const common = [...partitionCounts.first.keys()].filter((topic) => partitionCounts.other.has(topic));
   // The comparison of records needs the retention and the cleanup policy, even if configurations are skipped.
   const needsConfigs = !skipped.includes("configs") || !skipped.includes("records");
