@@ -46,7 +46,7 @@ export function* checkMirror(image: MetadataImage): Iterable<Finding> {
   yield* atMost(late, ([topic]) =>
     createFinding("lateMirrorWrite", {
       topic,
-      message: `topic ${topic} was promoted, but ${describeLateWrites(undefined)}`,
+      message: `topic ${topic} was promoted, but ${describeLateWrites()}`,
       advice: "move the producers that still write there, copy the records that you need, and then stop the mirror",
       commands: [STATUS, command("mirror", "stop")],
     }),

@@ -62,6 +62,9 @@ function validateCommand(image: MetadataImage, command: CreateTopic, rules: Meta
   if (!/^[0-9a-f]{32}$/.test(command.topicId) || storedTopic(image, command.topicId) !== undefined) {
     return { error: errorCodes.INVALID_REQUEST, message: `topic id ${command.topicId} is malformed or taken` };
   }
+  if (command.mirror !== undefined && image.mirror === undefined) {
+    return { error: errorCodes.INVALID_UPDATE_VERSION, message: "the mirror has ended in the meantime" };
+  }
   const invalidConfig = rules.validateTopicConfigs(command.configs, image.featureLevel);
   if (invalidConfig !== null) return { error: errorCodes.INVALID_CONFIG, message: invalidConfig };
   const configs = new Map(command.configs.map(({ name, value }) => [name, value ?? ""]));

@@ -8,6 +8,8 @@ export interface ControlContext {
   readonly services: ReplicaServices;
   readonly client: SourceClient;
   readonly progress: ProgressExchange;
+  /** By topic and group, the source's offsets when this controller first found the group to consume here. */
+  readonly movedAt: Map<string, string>;
   /** See `RestoredOffsets.mirror`. */
   readonly storeOffsets: (topicId: string, progress: GroupProgress, done: (error: number) => void) => void;
 }
@@ -21,6 +23,6 @@ export interface Problem {
 }
 
 /** Names the first few items of a list. */
-export function listOf(items: readonly string[], max = 10): string {
-  return items.slice(0, max).join(", ") + (items.length > max ? ` and ${items.length - max} more` : "");
+export function listOf(items: readonly string[], max = 10, separator = ", "): string {
+  return items.slice(0, max).join(separator) + (items.length > max ? `${separator}and ${items.length - max} more` : "");
 }

@@ -5,6 +5,7 @@ import { topicNamed } from "../../metadata/index.ts";
 import type { ReplicaServices } from "../../partitions/index.ts";
 import { type ProgressExchange, totalLag } from "../progress.ts";
 import { mirrorTopics, promotedTopics, settingsOf } from "../settings.ts";
+import { listOf } from "./context.ts";
 import type { FollowerState } from "./follower.ts";
 import { describeSettings } from "./start.ts";
 
@@ -34,7 +35,7 @@ export function* describe(
   });
   const promoted = Array.from(promotedTopics(image), ([name, { hasLateWrites }]) => {
     const partitionCount = topicNamed(image, name)?.partitions.length ?? 0;
-    const reason = hasLateWrites ? describeLateWrites(state.lateOffsets.get(name)) : null;
+    const reason = hasLateWrites ? describeLateWrites(state.lateRanges.get(name)) : null;
     return { name, partitionCount, state: "promoted", reason };
   });
   const nowMs = services.ports.clock.nowMs();
@@ -55,8 +56,8 @@ export function* describe(
   };
 }
 
-export function describeLateWrites(offsetCount: number | undefined): string {
-  return `the source has records that are missing here${offsetCount === undefined ? "" : `, at ${offsetCount} offsets`}`;
+export function describeLateWrites(ranges: readonly string[] = []): string {
+  return `the source has records that are missing here${ranges.length === 0 ? "" : `: offsets ${listOf(ranges, 100)}`}`;
 }
 
 export function ageOf(timeMs: number | null, nowMs: number): number {

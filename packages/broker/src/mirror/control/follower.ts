@@ -4,7 +4,7 @@ import { expectedSettings, settingsOf } from "../settings.ts";
 import type { ControlContext, Problem } from "./context.ts";
 import { findLateWrites } from "./late-writes.ts";
 import { applyPlan, readPlan } from "./plan.ts";
-import { findLaggard, publishOffsets, type Snapshot, takeSnapshot } from "./snapshot.ts";
+import { findLaggard, publishOffsets, type Snapshot, takeSnapshot, withinEnds } from "./snapshot.ts";
 
 /** The pause between two rounds is ten times the time that the source took to respond, within these limits. */
 const PAUSE_MS = { min: 2000, max: 30_000, factor: 10 };
@@ -21,8 +21,8 @@ export class FollowerState {
   offsetsAtMs: number | null = null;
   /** The same, if the snapshot was taken under the current settings and there was no problem. */
   completeAtMs: number | null = null;
-  /** By promoted topic, the offsets that the source has beyond the copy. */
-  lateOffsets: ReadonlyMap<string, number> = new Map();
+  /** By promoted topic, the ranges of offsets that the source has beyond the copy. */
+  lateRanges: ReadonlyMap<string, readonly string[]> = new Map();
 }
 
 /**
@@ -71,16 +71,15 @@ export class Follower {
     const image = context.services.image();
     const settings = settingsOf(image)!;
     const late = yield* attempt(findLateWrites(context));
-    if (!(late instanceof MirrorError)) this.#state.lateOffsets = late;
+    if (!(late instanceof MirrorError)) this.#state.lateRanges = late;
     // After the promotion, a source that is gone is no problem.
     if (settings.state === "promoted") return null;
     const plan = yield* readPlan(context, settings);
     const problems = yield* applyPlan(context, plan, expectedSettings(image));
     this.#state.problems = [...problems, ...this.#groupProblems];
-    if (this.#pending !== null) return null;
     const snapshot = yield* takeSnapshot(context, plan);
     if ("message" in snapshot) return snapshot;
-    this.#pending = snapshot;
+    this.#pending = this.#pending === null ? snapshot : withinEnds(this.#pending, snapshot);
     return null;
   }
 

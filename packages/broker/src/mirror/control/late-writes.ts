@@ -6,13 +6,13 @@ import { LATEST, partitionsOf, readOffsets } from "../source/offsets.ts";
 import type { ControlContext } from "./context.ts";
 
 /**
- * Returns by promoted topic how many offsets the source has beyond the copy. Chronik cannot fence the source, so a
+ * Returns by promoted topic the offsets that the source has beyond the copy. Chronik cannot fence the source, so a
  * producer that was forgotten continues to write there. The first such write is recorded, and outlives the source.
  */
-export function* findLateWrites({ client, services }: ControlContext): Task<Map<string, number>> {
+export function* findLateWrites({ client, services }: ControlContext): Task<Map<string, string[]>> {
   const image = services.image();
   const watched = new Map([...promotedTopics(image)].filter(([, { endOffsets }]) => endOffsets.length > 0));
-  const late = new Map<string, number>();
+  const late = new Map<string, string[]>();
   if (watched.size === 0) return late;
   const { topics } = yield* client.describe([...watched.keys()]);
   const partitions = topics
@@ -21,8 +21,8 @@ export function* findLateWrites({ client, services }: ControlContext): Task<Map<
   const ends = yield* readOffsets(client, partitions, { timestamp: LATEST });
   for (const [at, { topic, partition }] of partitions.entries()) {
     const [end, copied] = [ends[at]!, watched.get(topic)!.endOffsets[partition] ?? 0];
-    if (!(end instanceof MirrorError) && copied >= 0 && end > copied)
-      late.set(topic, (late.get(topic) ?? 0) + end - copied);
+    if (end instanceof MirrorError || copied < 0 || end <= copied) continue;
+    late.getOrInsert(topic, []).push(`${copied} to ${end - 1} in partition ${partition}`);
   }
   const found = [...late.keys()].filter((topic) => !watched.get(topic)!.hasLateWrites);
   if (found.length === 0) return late;

@@ -12,7 +12,9 @@ import { Follower, FollowerState } from "./follower.ts";
 import { promote } from "./promote.ts";
 import { resumedSettings, start, stop } from "./start.ts";
 
-export type MirrorControllerInit = Omit<ControlContext, "client"> & { readonly source: MirrorSource | undefined };
+export type MirrorControllerInit = Omit<ControlContext, "client" | "movedAt"> & {
+  readonly source: MirrorSource | undefined;
+};
 
 /**
  * The work of one controller on the mirror: its rounds, and the operations of clients.
@@ -24,6 +26,7 @@ export class MirrorController {
   readonly scope: Scope;
   readonly #init: MirrorControllerInit;
   readonly #rounds: TaskSlot;
+  readonly #movedAt = new Map<string, string>();
   /** The settings for which the rounds were started. */
   #followed: string | null = null;
   #isChanging = false;
@@ -96,7 +99,7 @@ export class MirrorController {
     const { services, source } = this.#init;
     const client = new SourceClient({ nodeId: services.options.nodeId, source, clusterId });
     try {
-      return yield* run({ ...this.#init, client });
+      return yield* run({ ...this.#init, client, movedAt: this.#movedAt });
     } finally {
       client.close();
     }

@@ -9,6 +9,7 @@ import { invalid, MirrorError } from "../error.ts";
 import { totalLag } from "../progress.ts";
 import {
   expectedSettings,
+  followedTopics,
   type MirrorSettings,
   type MirrorTopic,
   mirrorTopics,
@@ -18,9 +19,9 @@ import {
 } from "../settings.ts";
 import { NO_GROUPS, readGroups, type SourceGroup } from "../source/groups.ts";
 import { LATEST, nameOf, readOffsets } from "../source/offsets.ts";
-import { type ControlContext, listOf } from "./context.ts";
+import { type ControlContext, listOf, type Problem } from "./context.ts";
 import { applyPlan, findOmissions, readPlan } from "./plan.ts";
-import { findLaggard, publishOffsets, type Snapshot, takeSnapshot } from "./snapshot.ts";
+import { findLaggard, type Publication, publishOffsets, type Snapshot, takeSnapshot } from "./snapshot.ts";
 
 /** The source must stay unchanged for this long. */
 const STILL_MS = 1000;
@@ -40,7 +41,7 @@ export function* promote(context: ControlContext, settings: MirrorSettings, requ
   if (unknown !== undefined) throw invalid(`no mirror topic matches ${unknown}`);
   const includes = ({ name }: { name: string }) =>
     request.topics?.some((pattern) => matchesPattern(pattern, name)) ?? true;
-  const isDone = request.topics === null ? settings.state === "promoted" : !mirrorTopics(image).some(includes);
+  const isDone = !mirrorTopics(image).some(includes) && (request.topics !== null || settings.state === "promoted");
   if (isDone) return { notes: ["the topics have already been promoted"] };
   const promotion = { context, settings, request, includes, expected: expectedSettings(image) };
   return yield* request.force ? promoteForced(promotion) : promotePlanned(promotion);
@@ -64,35 +65,33 @@ function* promotePlanned(promotion: Promotion): Task<Response> {
   const startMs = clock.monotonicMs();
   const plan = yield* readPlan(context, settings, { requireStable: true });
   const omissions = yield* findOmissions(context, settings, plan);
-  const isRelevant = ({ topic }: { topic: string | null }) => topic === null || includes({ name: topic });
-  const problems = [...(yield* applyPlan(context, plan, expected)), ...omissions.problems].filter(isRelevant);
+  const problems = [...(yield* applyPlan(context, plan, expected)), ...omissions.problems];
   const topics = mirrorTopics(context.services.image()).filter(includes);
   for (const { name, mirror } of topics) {
     const message = `the mirror of ${name} has stopped: ${mirror.stopReason}; delete the topic here, ${force}`;
     if (mirror.stopReason !== undefined) problems.push({ topic: name, message });
   }
-  if (problems.length > 0) throw invalid(problems.map(({ message }) => message).join("\n"));
+  rejectProblems(promotion, problems);
   const offline = plan.source.topics
     .find(({ name }) => name === OFFSETS_TOPIC)
     ?.partitions.some(({ leaderId }) => leaderId < 0);
   if (offline) return { waitsFor: ["some groups have no coordinator at the source"] };
-  const snapshot = yield* takeSnapshot(context, plan, includes);
+  const snapshot = yield* takeSnapshot(context, plan);
   if ("message" in snapshot) return { waitsFor: [snapshot.message] };
   const stillSinceMs = clock.monotonicMs();
-  for (; ; yield* sleep(CHECK_MS)) {
-    // A source that has lost records and has grown back has the same end, so it must have confirmed the copy since.
-    const laggard = findLaggard(context, snapshot, yield* context.progress.collect(), clock.monotonicMs() - startMs);
-    if (laggard === null) break;
-    if (clock.monotonicMs() - stillSinceMs < CATCH_UP_MS) continue;
-    const activity = yield* findActivity(promotion, snapshot);
-    return { waitsFor: activity.length > 0 ? activity : [laggard.message] };
-  }
-  const publication = yield* publishOffsets(context, snapshot, new Map());
-  if (publication.problems.length > 0) throw invalid(publication.problems.map(({ message }) => message).join("\n"));
-  if (publication.failure !== null) return { waitsFor: [publication.failure] };
+  // A source that has lost records and has grown back has the same end, so it must have confirmed the copy since.
+  const publication = yield* catchUp(promotion, snapshot, startMs);
   yield* sleep(Math.max(0, Math.ceil(stillSinceMs + STILL_MS - clock.monotonicMs())));
   const waitsFor = yield* findActivity(promotion, snapshot);
   if (waitsFor.length > 0) return { waitsFor };
+  if (typeof publication === "string") return { waitsFor: [publication] };
+  // The application that wrote these topics may read others, which stay mirrors. Only now are its offsets known to be
+  // final.
+  if (!followedTopics(context.services.image()).every(includes)) {
+    const rest = yield* takeSnapshot(context, yield* readPlan(context, settings));
+    const last = "message" in rest ? rest.message : yield* catchUp(promotion, rest);
+    if (typeof last === "string") return { waitsFor: [last] };
+  }
   // A topic that has stopped meanwhile was left out of the checks.
   const current = topics.map(({ topicId }) => context.services.image().topics.get(topicId)?.mirror);
   if (current.some((mirror) => mirror === undefined || "stopReason" in mirror)) {
@@ -106,17 +105,46 @@ function* promotePlanned(promotion: Promotion): Task<Response> {
   return { topics: topics.map(({ name }) => ({ name, lagOffsets: 0, lagMs: 0 })), offsetsAgeMs: 0, notes };
 }
 
+/** Publishes the offsets once the copy has passed the snapshot. Returns the reason if that takes too long. */
+function* catchUp(promotion: Promotion, snapshot: Snapshot, confirmedSinceMs?: number): Task<Publication | string> {
+  const { context } = promotion;
+  const { clock } = context.services.ports;
+  for (const endMs = clock.monotonicMs() + CATCH_UP_MS; ; yield* sleep(CHECK_MS)) {
+    const lagMsMax = confirmedSinceMs === undefined ? undefined : clock.monotonicMs() - confirmedSinceMs;
+    const laggard = findLaggard(context, snapshot, yield* context.progress.collect(), lagMsMax);
+    if (laggard === null) break;
+    if (clock.monotonicMs() >= endMs) return laggard.message;
+  }
+  const publication = yield* publishOffsets(context, snapshot, new Map());
+  rejectProblems(promotion, publication.problems);
+  return publication.failure ?? publication;
+}
+
+function rejectProblems({ includes }: Promotion, problems: readonly Problem[]): void {
+  const own = problems.filter(({ topic }) => topic === null || includes({ name: topic }));
+  if (own.length > 0)
+    throw invalid(
+      listOf(
+        own.map(({ message }) => message),
+        20,
+        "\n",
+      ),
+    );
+}
+
 /** Returns what shows that clients still use the topics at the source. */
-function* findActivity({ context, settings }: Promotion, snapshot: Snapshot): Task<string[]> {
+function* findActivity({ context, settings, includes }: Promotion, snapshot: Snapshot): Task<string[]> {
   const { client, services } = context;
-  const { partitions } = snapshot;
+  const partitions = snapshot.partitions.filter(({ topic }) => includes({ name: topic }));
   const { groups } = settings.skippedParts.includes("groups")
     ? NO_GROUPS
     : yield* readGroups(client, { requireStable: true });
   const stable = yield* readOffsets(client, partitions, { timestamp: LATEST, isCommitted: true });
   const latest = yield* readOffsets(client, partitions, { timestamp: LATEST });
   const ends = new Map(
-    [...snapshot.ends].map(([topicId, offsets]) => [services.image().topics.get(topicId)?.name, offsets]),
+    mirrorTopics(services.image())
+      .filter((topic) => includes(topic) && snapshot.ends.has(topic.topicId))
+      .map(({ name, topicId }) => [name, snapshot.ends.get(topicId)!]),
   );
   const reasons = new Map<string, Set<string>>();
   const add = (reason: string, name: string) => reasons.getOrInsert(reason, new Set()).add(name);

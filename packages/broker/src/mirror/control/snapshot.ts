@@ -10,7 +10,7 @@ import { mapTasks, type Task, wait } from "@chronik/wal/internal";
 import { topicNamed } from "../../metadata/index.ts";
 import { errorName, MirrorError } from "../error.ts";
 import type { Progress } from "../progress.ts";
-import { followedTopics, type MirrorTopic } from "../settings.ts";
+import { followedTopics } from "../settings.ts";
 import type { SourceGroup } from "../source/groups.ts";
 import { LATEST, nameOf, partitionsOf, readOffsets, type SourcePartition } from "../source/offsets.ts";
 import type { ControlContext, Problem } from "./context.ts";
@@ -36,14 +36,10 @@ export interface Publication {
 }
 
 /** Call this once the plan was applied. Returns a problem if the ends of a topic are not known. */
-export function* takeSnapshot(
-  { client, services }: ControlContext,
-  plan: Plan,
-  includes: (topic: MirrorTopic) => boolean = () => true,
-): Task<Snapshot | Problem> {
+export function* takeSnapshot({ client, services }: ControlContext, plan: Plan): Task<Snapshot | Problem> {
   if (plan.groups instanceof MirrorError) return { topic: null, message: plan.groups.message };
   const sources = new Map(plan.source.topics.map((topic) => [topic.topicId, topic]));
-  const topics = followedTopics(services.image()).filter(includes);
+  const topics = followedTopics(services.image());
   const hidden = topics.find(({ mirror }) => !sources.has(mirror.sourceTopicId))?.name;
   if (hidden !== undefined) return { topic: hidden, message: `the source does not show topic ${hidden}` };
   const lists = topics.map(({ mirror }) => partitionsOf(sources.get(mirror.sourceTopicId)!));
@@ -59,6 +55,15 @@ export function* takeSnapshot(
     topics.map(({ topicId }, index) => [topicId, lists[index]!.map(() => offsets[next++] as number)]),
   );
   return { atMs: plan.atMs, groups: plan.groups.groups, ends, partitions };
+}
+
+/** Lowers the ends of a snapshot to those of a later one. A source that has lost records may never return to them. */
+export function withinEnds(snapshot: Snapshot, later: Snapshot): Snapshot {
+  const ends = Array.from(snapshot.ends, ([topicId, offsets]) => {
+    const lowered = offsets.map((offset, at) => Math.min(offset, later.ends.get(topicId)?.[at] ?? offset));
+    return [topicId, lowered] as const;
+  });
+  return { ...snapshot, ends: new Map(ends) };
 }
 
 /**
@@ -93,7 +98,7 @@ export function findLaggard(
  * @param published What was stored for each group and topic. It is updated, and unchanged offsets are not sent.
  */
 export function* publishOffsets(
-  { services, storeOffsets }: ControlContext,
+  { services, storeOffsets, movedAt }: ControlContext,
   { atMs: mirroredAtMs, groups, ends }: Snapshot,
   published: Map<string, string>,
 ): Task<Publication> {
@@ -118,15 +123,16 @@ export function* publishOffsets(
     published.delete(key);
     const error = yield* wait<number>((done) => storeOffsets(topic.topicId, progress, done));
     const report = (cause: string) => problems.push({ topic: topic.name, message: `group ${groupId} ${cause}` });
-    if (error === errorCodes.NONE) published.set(key, value);
-    else if (error === errorCodes.NON_EMPTY_GROUP) moved.add(groupId);
-    else if (error === errorCodes.GROUP_ID_NOT_FOUND)
+    if (error === errorCodes.NONE) {
+      published.set(key, value);
+      movedAt.delete(key);
+    } else if (error === errorCodes.NON_EMPTY_GROUP && movedAt.getOrInsert(key, value) === value) moved.add(groupId);
+    else if (error === errorCodes.NON_EMPTY_GROUP || error === errorCodes.OFFSET_OUT_OF_RANGE) {
+      // Its offsets here may come from a test, and its consumers would then skip records after the promotion.
+      const remedy = "stop it, and delete it in the cluster whose offsets should not apply";
+      report(`has consumed ${topic.name} in both clusters, so it gets no offsets from the source; ${remedy}`);
+    } else if (error === errorCodes.GROUP_ID_NOT_FOUND) {
       report("is a share group here, so it gets no offsets; delete it here");
-    else if (error === errorCodes.OFFSET_OUT_OF_RANGE) {
-      const remedy = "stop it in one cluster, and delete it here if the source's offsets should apply";
-      report(
-        `has consumed ${topic.name} here, so it gets no offsets, but it is further ahead at the source; ${remedy}`,
-      );
     } else failure = `cannot yet store the offsets of group ${groupId} (${errorName(error)})`;
   });
   return { movedGroupIds: [...moved].sort(), problems, failure };

@@ -173,7 +173,7 @@ export class PartitionCopy {
     if (converted.hasHoles && this.#mayHaveMissedTombstones()) {
       this.stopReason =
         `the copy of this compacted topic fell behind by more than delete.retention.ms, so the source may have removed ` +
-        `tombstones after offset ${fetchOffset}, and deleted keys would stay here`;
+        `tombstones after offset ${fetchOffset}, and deleted keys would stay here; raise that setting at the source`;
       return null;
     }
     // The batches before an obstacle are appended first, so it is the first of the next response.
