@@ -85,7 +85,7 @@ export { STATEMENT } from "./metadata/shared-settings.ts";
 export { isTiered } from "./metadata/tiered-storage.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
-export type { MirrorSource, SourceConnection } from "./mirror/ports.ts";
+export type { MirrorSource, SourceConnection, SourceRegistry } from "./mirror/ports.ts";
 export type { NodeAssembly } from "./node/assembly.ts";
 export { assemblyOf } from "./node/broker-node.ts";
 export { DirectoryFormat } from "./node/directory-format.ts";

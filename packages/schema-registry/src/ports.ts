@@ -22,6 +22,8 @@ export interface LogPage {
   readonly endOffset: number;
   /** The highest id that {@link SchemaLog.recordHighestId} has recorded, or 0. Absent if the log cannot record it. */
   readonly highestId?: number;
+  /** Whether the log rejects appends, because it follows that of another registry. */
+  readonly isReadOnly?: boolean;
 }
 
 /** The end of a log, as a reader has seen it. */
@@ -35,7 +37,8 @@ export interface LogPosition {
  * conditional, a registry can only write a decision that it made with knowledge of all earlier ones.
  *
  * A method rejects if the log is unavailable. A rejected append may or may not have been written. An error with the
- * `code` `invalidTopic` or `tooLarge` means that the log does not accept the append, which is then not retried.
+ * `code` `invalidTopic`, `readOnly` or `tooLarge` means that the log does not accept the append, which is then not
+ * retried.
  */
 export interface SchemaLog {
   /** Returns records from `offset` on, up to a size that the log chooses. Does not wait for new records. */

@@ -1,8 +1,10 @@
-import type { MirrorSource, SourceConnection } from "@chronik/broker/internal";
-import { type Advice, type ClientSettings, Connection, readCommandConfig } from "@chronik/client";
+import type { MirrorSource, SourceConnection, SourceRegistry } from "@chronik/broker/internal";
+import { type Advice, type ClientSettings, Connection, readCommandConfig, registrySettings } from "@chronik/client";
+import type { RegistryExport } from "@chronik/schema-registry/serde";
 import type { MirrorConfig } from "../config/mirror.ts";
 
 const FILE = "the file of chronik.mirror.command.config";
+const REGISTRY_TIMEOUT_MS = 15_000;
 const ADVICE: Advice = {
   noBroker: "check chronik.mirror.bootstrap.servers",
   enableTls: `set security.protocol to SSL or SASL_SSL in ${FILE}`,
@@ -20,8 +22,9 @@ const ADVICE: Advice = {
 
 /** The file is read for each connection, so that a changed password or certificate needs no restart. */
 export function mirrorSource({ servers, commandConfig }: MirrorConfig): MirrorSource {
+  const readFile = () => readCommandConfig(commandConfig, { bootstrapServer: servers });
   async function readSettings(): Promise<ClientSettings> {
-    const { settings, properties } = await readCommandConfig(commandConfig, { bootstrapServer: servers });
+    const { settings, properties } = await readFile();
     return { ...settings, clientId: properties.get("client.id") ?? "chronik-mirror", advice: ADVICE };
   }
   return {
@@ -31,6 +34,45 @@ export function mirrorSource({ servers, commandConfig }: MirrorConfig): MirrorSo
         done,
       ),
     connect: (address) => sourceConnection(readSettings().then((settings) => Connection.open(address, settings))),
+    findRegistry: (done) =>
+      callBack(
+        readFile().then(({ properties }) =>
+          properties.get("schema.registry.url") ? sourceRegistry(properties) : null,
+        ),
+        done,
+      ),
+  };
+}
+
+/** Only the registry's own settings apply, so the credentials for the brokers never reach it. */
+function sourceRegistry(properties: Parameters<typeof registrySettings>[0]): SourceRegistry {
+  async function readFromAnyUrl(signal: AbortSignal): Promise<RegistryExport> {
+    const { urls, credentials, tls } = await registrySettings(properties);
+    const { exportRegistry, httpTransport, RegistryError } = await import("@chronik/schema-registry/serde");
+    const options = {
+      credentials: credentials ?? undefined,
+      tls: tls === null ? {} : { secureContext: tls.context },
+      timeoutMs: REGISTRY_TIMEOUT_MS,
+      signal,
+    };
+    let failure: unknown;
+    for (const url of urls) {
+      try {
+        return await exportRegistry(httpTransport({ ...options, url }));
+      } catch (error) {
+        const isDenied = error instanceof RegistryError && (error.status === 401 || error.status === 403);
+        if (isDenied) throw new Error(`${error.message}; check basic.auth.user.info in ${FILE}, and its permissions`);
+        failure ??= error;
+      }
+    }
+    throw failure;
+  }
+  return {
+    read(done) {
+      const cancellation = new AbortController();
+      callBack(readFromAnyUrl(cancellation.signal), done);
+      return () => cancellation.abort();
+    },
   };
 }
 

@@ -160,6 +160,7 @@ export interface TopicImage {
 
 /** What the metadata knows of a mirror topic. */
 export interface TopicMirror {
+  /** Zero if `_schemas` is copied through the REST API of the source's registry. */
   readonly sourceTopicId: TopicId;
   /** Whether the topic's own retention applies. Otherwise records are deleted when the source deletes them. */
   readonly keepsRecords?: true;

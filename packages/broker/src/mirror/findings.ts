@@ -1,6 +1,6 @@
 /** What `chronik status` reports of a mirror. */
 import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
-import type { MetadataImage } from "../metadata/index.ts";
+import { type MetadataImage, SCHEMAS_TOPIC } from "../metadata/index.ts";
 import { describeLateWrites } from "./control/describe.ts";
 import type { FollowerState } from "./control/follower.ts";
 import { type PartitionProgress, totalLag } from "./progress.ts";
@@ -102,7 +102,7 @@ export function* checkCopies(
 export function* checkRounds(
   image: MetadataImage,
   nowMs: number,
-  { problems, obstacle }: FollowerState,
+  { problems, obstacle, schemasFailure }: FollowerState,
 ): Iterable<Finding> {
   if (settingsOf(image)?.state !== "following") return;
   const common = { isLocal: true, commands: [STATUS] };
@@ -114,6 +114,14 @@ export function* checkRounds(
       advice: "the options are those of chronik mirror start",
     }),
   );
+  if (schemasFailure !== null) {
+    yield createFinding("failingMirror", {
+      ...common,
+      topic: SCHEMAS_TOPIC,
+      message: schemasFailure,
+      advice: "records are still copied, and the schemas follow when the cause is resolved",
+    });
+  }
   if (obstacle === null || nowMs - obstacle.sinceMs < LAG_MS_MAX) return;
   yield createFinding("mirrorLag", {
     ...common,

@@ -1,5 +1,6 @@
 import type { AnyApi, RequestInputOf, ResponseOf } from "@chronik/kafka-protocol";
 import type { Address } from "../ports.ts";
+import type { SchemaRecord } from "../schema-log/index.ts";
 
 /** The cluster that a node may mirror, as the node's own configuration defines it. It has no stability guarantee. */
 export interface MirrorSource {
@@ -7,6 +8,23 @@ export interface MirrorSource {
   listServers(done: (servers: readonly Address[] | Error) => void): void;
   /** Starts to connect and to authenticate. Requests wait for that. */
   connect(address: Address): SourceConnection;
+  /**
+   * Calls `done` once, asynchronously, with the schema registry that the configuration names. Without one, schemas are
+   * copied with the source's topic `_schemas`.
+   */
+  findRegistry?(done: (registry: SourceRegistry | null | Error) => void): void;
+}
+
+export interface SourceRegistry {
+  /** Reads the whole registry. Calls `done` once, asynchronously. Returns a function that ends the read early. */
+  read(done: (content: RegistryContent | Error) => void): () => void;
+}
+
+export interface RegistryContent {
+  /** Records for `_schemas`, each with a different key and a JSON value. Unchanged content gives the same bytes. */
+  readonly records: readonly SchemaRecord[];
+  /** The contexts besides the default one. Their schemas are left out. */
+  readonly otherContexts: readonly string[];
 }
 
 export interface SourceRequestOptions {

@@ -1,4 +1,5 @@
 /** The entries of `MetadataImage.mirror`, which are JSON. They are stored, so members can only be added. */
+import { ZERO_UUID } from "@chronik/kafka-protocol";
 import { type MirrorPart, matchesPattern, selectsTopic } from "@chronik/kafka-protocol/internal";
 import {
   type MetadataImage,
@@ -70,6 +71,11 @@ export function mirrorTopics(image: MetadataImage): MirrorTopic[] {
 
 export function followedTopics(image: MetadataImage): MirrorTopic[] {
   return mirrorTopics(image).filter(({ mirror }) => mirror.stopReason === undefined);
+}
+
+/** Returns false for the topic that the controller fills instead of its leader; see `control/schemas.ts`. */
+export function isFetched({ sourceTopicId }: TopicMirror): boolean {
+  return sourceTopicId !== ZERO_UUID;
 }
 
 /** Returns whether the settings ask for a topic. The topics of the source's own brokers count only if they are named. */

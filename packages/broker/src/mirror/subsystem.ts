@@ -28,7 +28,10 @@ const NOT_CONTROLLER = new MirrorError("this node is not the controller", errorC
  */
 export function mirrorSubsystem(
   services: ReplicaServices,
-  { source, storeOffsets }: { readonly source: MirrorSource | undefined } & Pick<ControlContext, "storeOffsets">,
+  {
+    source,
+    ...links
+  }: { readonly source: MirrorSource | undefined } & Pick<ControlContext, "storeOffsets" | "schemaLog">,
 ): MirrorSubsystem {
   const copier = new RecordCopier(services, source);
   const progress = new ProgressExchange(services, copier, source);
@@ -96,7 +99,7 @@ export function mirrorSubsystem(
       update();
     },
     whileController(lifetime) {
-      controller = new MirrorController({ services, progress, storeOffsets, source }, lifetime);
+      controller = new MirrorController({ services, progress, source, ...links }, lifetime);
       lifetime.onEnd(() => (controller = null));
       update();
     },

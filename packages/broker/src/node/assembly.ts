@@ -137,6 +137,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   });
   const mirror = mirrorSubsystem(services, {
     source: init.mirrorSource,
+    schemaLog: schemas.schemaLog,
     storeOffsets: (...request) => groups.restorer.restore(...request),
   });
   const control = controllerSubsystem(node, { services, log, connections, links: partitions.links, scrubber });

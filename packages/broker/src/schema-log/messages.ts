@@ -1,6 +1,6 @@
 /** The requests that the leader of `_schemas-0` handles, and its responses. */
 
-import { array, bytes, type Infer, int8, int32, int64, string, uuid } from "@chronik/kafka-protocol";
+import { array, bool, bytes, type Infer, int8, int32, int64, string, uuid } from "@chronik/kafka-protocol";
 import { peerMessage, peerRequest } from "../peers/index.ts";
 
 export const STATUS = {
@@ -24,6 +24,8 @@ const requestFields = {
   offset: int64(),
   /** The records to append; empty for a read. */
   records: array({ of: record }),
+  /** Whether a mirror appends the records, which it has read from its source's registry. */
+  isCopy: bool({ tag: 0 }),
 } as const;
 
 const responseFields = {

@@ -11,9 +11,9 @@
  */
 import { encodeBatch, errorCodes, errorInfo, ProtocolError } from "@chronik/kafka-protocol";
 import type { LoadedPart } from "@chronik/wal";
-import { mirrorViolation, SCHEMAS_TOPIC } from "../metadata/index.ts";
+import { SCHEMAS_TOPIC } from "../metadata/index.ts";
 import type { Partition } from "../partitions/index.ts";
-import { checkProducedBatch } from "../partitions/index.ts";
+import { appendCopies, batchOf, checkProducedBatch } from "../partitions/index.ts";
 import type { BrokerPorts } from "../ports.ts";
 import { type LeaderRequest, type LeaderResponse, STATUS, statusResponse } from "./messages.ts";
 import { PAGE_BYTES, readPage } from "./read-page.ts";
@@ -45,7 +45,7 @@ export class SchemaLogLeader {
         respond({ ...page, startOffset: partition.replica.logStartOffset }),
       );
     }
-    const problem = partition.config.isMirror ? mirrorViolation(SCHEMAS_TOPIC).message : checkConfig(partition.config);
+    const problem = checkConfig(partition.config);
     if (problem !== null) respond(statusResponse(STATUS.invalidTopic, problem));
     else this.#append(partition, request, respond);
   }
@@ -91,7 +91,8 @@ export class SchemaLogLeader {
     const { logEndOffset } = partition.replica;
     if (logEndOffset !== request.offset) return this.#reportConflict(partition, request, respond);
     const timestamp = this.#options.clock.nowMs();
-    const bytes = encodeBatch({ records: request.records.map((record) => ({ timestamp, ...record })) });
+    const records = request.records.map((record) => ({ timestamp, ...record }));
+    const bytes = encodeBatch({ baseOffset: request.isCopy ? logEndOffset : 0, records });
     const bytesMax = partition.config.maxMessageBytes;
     const checked = checkProducedBatch(bytes, { bytesMax });
     const reject = (error: number) => {
@@ -102,9 +103,14 @@ export class SchemaLogLeader {
       respond(statusResponse(STATUS.tooLarge, message));
     };
     if (checked.kind === "refused") return reject(checked.error);
-    const outcome = partition.append(checked.batch, { acks: "all", deadlineMs: this.#deadlineMs() }, (error) => {
+    const committed = (error: number) =>
       respond(error === errorCodes.NONE ? statusResponse(STATUS.ok) : { ...retryAfter(error), status: STATUS.inDoubt });
-    });
+    if (request.isCopy) {
+      const error = appendCopies(partition, [batchOf(bytes)]);
+      if (error !== errorCodes.NONE) return reject(error);
+      return partition.watch(partition.replica.logEndOffset, this.#deadlineMs(), { durable: () => {}, committed });
+    }
+    const outcome = partition.append(checked.batch, { acks: "all", deadlineMs: this.#deadlineMs() }, committed);
     if (outcome.kind === "refused") reject(outcome.error);
   }
 

@@ -42,6 +42,9 @@ const BACKOFF_MS_MAX = 200;
 
 /** The log id while the topic does not exist. */
 const NO_LOG = "";
+/** Ends the log id while the topic is a mirror. */
+const OF_MIRROR = "/mirror";
+const READ_ONLY = "this registry is a read-only mirror; make the change at the source, or run chronik mirror promote";
 
 export interface SchemaLogServiceOptions
   extends Pick<PartitionServices, "options" | "config" | "ports" | "replicas" | "topics" | "image" | "propose"> {
@@ -89,7 +92,8 @@ export class SchemaLogService implements SchemaLog {
       // Partitions that were added to a topic in use hold none of its records, unlike those of a copy.
       if (highestId === 0 && rejectPartitions(topic, call)) return;
       this.#send(topic, { offset, records: [] }, call, ({ records, nextOffset, endOffset, startOffset }) => {
-        call.finish({ logId: logIdOf(topic, startOffset), records, nextOffset, endOffset, highestId });
+        const page = { logId: logIdOf(topic, startOffset), records, nextOffset, endOffset, highestId };
+        call.finish(topic.mirror === undefined ? page : { ...page, isReadOnly: true });
       });
     });
   }
@@ -112,10 +116,12 @@ export class SchemaLogService implements SchemaLog {
     });
   }
 
+  /** @param options `isCopy` appends to a mirror topic that has not stopped, and to no other. */
   append(
     given: readonly SchemaRecord[],
     expected: SchemaLogPosition,
     done: (result: boolean | SchemaLogError) => void,
+    { isCopy = false }: { readonly isCopy?: boolean } = {},
   ): void {
     const records = copyRecords(given);
     checkPosition(expected, "expected");
@@ -131,6 +137,13 @@ export class SchemaLogService implements SchemaLog {
     this.#call<boolean>(finish, (topic, call) => {
       const history = topic === undefined ? NO_LOG : schemaHistoryOf(topic);
       if (sentTo !== null && sentTo !== history) return call.finish(unknownOutcome("deleted or truncated"));
+      const mirror = topic?.mirror;
+      if (mirror !== undefined && !isCopy) return call.finish(new SchemaLogError("readOnly", READ_ONLY));
+      if (isCopy && (mirror === undefined || mirror.stopReason !== undefined)) {
+        return call.finish(unavailable("it is no longer mirrored"));
+      }
+      // A promotion skips ids without writing a record, so a registry that has read the log before it must read again.
+      if (logId.endsWith(OF_MIRROR) !== isCopy) return call.finish(false);
       // A reader that found no topic has seen all of an empty one.
       if (logId === NO_LOG ? offset !== 0 : historyIn(logId) !== history) return call.finish(false);
       if (topic === undefined) return this.#createTopic(call);
@@ -139,7 +152,7 @@ export class SchemaLogService implements SchemaLog {
         if (isInDoubt) sentTo = history;
         call.retry(reason);
       };
-      this.#send(topic, { offset, records }, { ...call, retry }, ({ status }) => {
+      this.#send(topic, { offset, records, isCopy }, { ...call, retry }, ({ status }) => {
         if (status === STATUS.ok || sentTo === null) return call.finish(status === STATUS.ok);
         // The conflict may be with an earlier attempt of this call.
         this.#send(topic, { offset, records: [] }, call, (page) => call.finish(startsWith(page, offset, records)));
@@ -204,7 +217,7 @@ export class SchemaLogService implements SchemaLog {
   /** Sends a request to the leader. Passes on a success or a conflict, and retries or fails the call otherwise. */
   #send(
     { topicId, partitions }: TopicImage,
-    body: Pick<LeaderRequest, "offset" | "records">,
+    body: Pick<LeaderRequest, "offset" | "records"> & { readonly isCopy?: boolean },
     call: Call<never>,
     onResponse: (response: LeaderResponse) => void,
   ): void {
@@ -212,7 +225,7 @@ export class SchemaLogService implements SchemaLog {
     if (this.#isStopped) return;
     const { leader, leaderEpoch } = partitions[0]!;
     if (leader === NO_LEADER) return call.retry("its partition has no leader");
-    const request = { topicId, leaderEpoch, ...body };
+    const request = { topicId, leaderEpoch, isCopy: false, ...body };
     const onResult = (response: LeaderResponse | Error) => {
       if (response instanceof ProtocolError) return call.retry(`node ${leader} sent a malformed response`, true);
       if (response instanceof Error) {
@@ -241,7 +254,8 @@ export class SchemaLogService implements SchemaLog {
 
 /** Changes when the log loses records, so that readers rebuild their state even if the log has grown back. */
 function logIdOf(topic: TopicImage, startOffset: number): string {
-  return startOffset > 0 ? `${schemaHistoryOf(topic)}/${startOffset}` : schemaHistoryOf(topic);
+  const start = startOffset > 0 ? `/${startOffset}` : "";
+  return schemaHistoryOf(topic) + start + (topic.mirror === undefined ? "" : OF_MIRROR);
 }
 
 function historyIn(logId: string): string {

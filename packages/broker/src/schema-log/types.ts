@@ -8,7 +8,7 @@ export interface SchemaRecord {
 
 /** Consecutive committed records. Offsets may have gaps. */
 export interface SchemaLogPage {
-  /** Changes when the topic is recreated or loses records. An empty string while the topic does not exist. */
+  /** Changes when the topic is recreated, is promoted or loses records. Empty while the topic does not exist. */
   readonly logId: string;
   readonly records: readonly (SchemaRecord & { readonly offset: number })[];
   /** The offset at which the next read continues. At most `endOffset`. */
@@ -19,6 +19,8 @@ export interface SchemaLogPage {
    * The highest id that was recorded for this log or an earlier one.
    */
   readonly highestId?: number;
+  /** Present while the topic is a mirror, and rejects appends. */
+  readonly isReadOnly?: true;
 }
 
 /** The end of the log, as a reader has seen it. */
@@ -30,9 +32,10 @@ export interface SchemaLogPosition {
 /**
  * - `unavailable`: a later call may succeed. An append may or may not have been written.
  * - `invalidTopic`: the `_schemas` topic cannot be used until an operator does what the message says.
+ * - `readOnly`: the topic is a mirror that has not been promoted.
  * - `tooLarge`: the records exceed the topic's `max.message.bytes`.
  */
-export type SchemaLogErrorCode = "unavailable" | "invalidTopic" | "tooLarge";
+export type SchemaLogErrorCode = "unavailable" | "invalidTopic" | "readOnly" | "tooLarge";
 
 /** The failure of a read or an append. */
 export class SchemaLogError extends Error {

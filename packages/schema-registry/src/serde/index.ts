@@ -26,6 +26,7 @@ export {
   type SubjectVersion,
   type Version,
 } from "./registry-client.ts";
+export { exportRegistry, type RegistryExport } from "./registry-export.ts";
 export { type DiffLine, diffSchemas, prettySchema } from "./schema-diff.ts";
 export {
   type Credentials,

@@ -33,6 +33,7 @@ export type Version = number | "latest";
 
 /** Includes soft-deleted subjects and versions. */
 type Deleted = { readonly deleted?: boolean | undefined };
+type Method = RegistryRequest["method"];
 type Normalize = { readonly normalize?: boolean | undefined };
 
 /** Confluent's codes for a subject without its own compatibility level or mode, or without any schema. */
@@ -201,24 +202,30 @@ export class RegistryClient {
     );
   }
 
-  async #request<T>(
-    method: RegistryRequest["method"],
-    path: string,
-    isExpected: (body: unknown) => boolean,
-    content?: object,
-  ): Promise<T> {
-    const { status, body } = await this.#transport({ method, path, ...(content && { body: JSON.stringify(content) }) });
-    const json = parseOrUndefined(body);
-    if (status >= 200 && status < 300 && json !== undefined && isExpected(json)) return json as T;
-    if (status >= 400 && isObject(json) && typeof json.message === "string") {
-      const errorCode = typeof json.error_code === "number" ? json.error_code : undefined;
-      throw new RegistryError(json.message, { status, errorCode });
-    }
-    const what = status >= 300 && status < 400 ? "a redirect, which is not followed" : "an unexpected response";
-    throw new RegistryError(`${method} ${path} returned ${what} (HTTP ${status}); check the schema registry URL`, {
-      status,
-    });
+  #request<T>(method: Method, path: string, isExpected: (body: unknown) => boolean, content?: object): Promise<T> {
+    return requestJson(this.#transport, method, path, isExpected, content);
   }
+}
+
+/** Returns the body of a successful response. Rejects with a {@link RegistryError} otherwise. */
+export async function requestJson<T>(
+  transport: Transport,
+  method: Method,
+  path: string,
+  isExpected: (body: unknown) => boolean,
+  content?: object,
+): Promise<T> {
+  const { status, body } = await transport({ method, path, ...(content && { body: JSON.stringify(content) }) });
+  const json = parseOrUndefined(body);
+  if (status >= 200 && status < 300 && json !== undefined && isExpected(json)) return json as T;
+  if (status >= 400 && isObject(json) && typeof json.message === "string") {
+    const errorCode = typeof json.error_code === "number" ? json.error_code : undefined;
+    throw new RegistryError(json.message, { status, errorCode });
+  }
+  const what = status >= 300 && status < 400 ? "a redirect, which is not followed" : "an unexpected response";
+  throw new RegistryError(`${method} ${path} returned ${what} (HTTP ${status}); check the schema registry URL`, {
+    status,
+  });
 }
 
 function pathOf(

@@ -26,7 +26,7 @@ export function subjectKey(keytype: "CONFIG" | "MODE" | "DELETE_SUBJECT" | "NOOP
   return JSON.stringify({ keytype, subject, magic: 0 });
 }
 
-export function schemaRecord(stored: Version): LogRecord {
+export function schemaRecord(stored: Omit<Version, "guid"> & { readonly guid: string | undefined }): LogRecord {
   const { subject, version, id, guid, deleted, ts } = stored;
   const schema = { ...writeSchema(stored), schemaType: stored.schemaType === "AVRO" ? undefined : stored.schemaType };
   return record(schemaKey(subject, version), { subject, version, id, guid, ...schema, deleted, ts });

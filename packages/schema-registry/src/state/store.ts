@@ -56,6 +56,7 @@ export class Store {
   #refresh: Promise<void> | undefined;
   /** How often the state was replaced while it had an id that was not recorded. */
   #losses = 0;
+  #isReadOnly = false;
   #isClosed = false;
 
   constructor(log: SchemaLog, onError: (error: Error) => void, storedBytesMax: number, otherContextsRemedy?: string) {
@@ -152,6 +153,7 @@ export class Store {
 
   /** Writes the tombstones that another registry's deletions lack, if there are any. Reports a failure to `onError`. */
   completeDeletions(): Promise<void> | undefined {
+    if (this.#isReadOnly) return;
     if (performance.now() < this.#deletionsRetryAt || this.#state.missingTombstones(1).length === 0) return;
     this.#deletions ??= this.#writeTombstones()
       .catch((cause: unknown) => {
@@ -179,6 +181,9 @@ export class Store {
       let outcome: WriteOutcome = "unknown";
       try {
         outcome = (await this.#append(written, position)) ? "stored" : "notStored";
+      } catch (error) {
+        if (hasCode((error as Error).cause, "readOnly")) outcome = "notStored";
+        throw error;
       } finally {
         report?.(outcome);
       }
@@ -243,6 +248,10 @@ export class Store {
         if (await this.#log.append(records, position)) return true;
         if (!failure) return false;
       } catch (cause) {
+        // Serializers retry after status 500, but not after that of the read-only mode.
+        if (!failure && hasCode(cause, "readOnly")) {
+          throw new RegistryError("notPermitted", `The write was rejected: ${cause.message}`, { cause });
+        }
         failure = { cause };
       }
       const page = await this.#read(position.offset);
@@ -251,7 +260,8 @@ export class Store {
       if (found.includes(false)) return false;
       if (found.every(Boolean)) return true;
       // A later rejection says nothing about the first attempt.
-      if (attempt === 0 && isRejection(failure.cause)) throw logFailure("The write was rejected", failure.cause);
+      if (attempt === 0 && hasCode(failure.cause, "invalidTopic", "tooLarge"))
+        throw logFailure("The write was rejected", failure.cause);
     }
     throw logFailure("The write may or may not have been stored", failure?.cause);
   }
@@ -297,6 +307,7 @@ export class Store {
   #follow(page: LogPage): void {
     this.#position = { logId: page.logId, offset: page.nextOffset };
     this.#state.maxId = Math.max(this.#state.maxId, page.highestId ?? 0);
+    this.#isReadOnly = page.isReadOnly === true;
     this.#ids.observe(page);
   }
 
@@ -342,8 +353,8 @@ class ReportingStore implements RequestStore {
   }
 }
 
-function isRejection(error: unknown): boolean {
-  return error instanceof Error && "code" in error && (error.code === "invalidTopic" || error.code === "tooLarge");
+function hasCode(error: unknown, ...codes: readonly unknown[]): error is Error {
+  return error instanceof Error && "code" in error && codes.includes(error.code);
 }
 
 /** Includes the log's reason, which may be a misconfigured topic that no retry can fix. */

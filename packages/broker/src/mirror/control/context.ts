@@ -1,5 +1,6 @@
 import type { GroupProgress } from "../../backup/index.ts";
 import type { ReplicaServices } from "../../partitions/index.ts";
+import type { SchemaLogService } from "../../schema-log/index.ts";
 import type { ProgressExchange } from "../progress.ts";
 import type { SourceClient } from "../source/source-client.ts";
 
@@ -8,6 +9,7 @@ export interface ControlContext {
   readonly services: ReplicaServices;
   readonly client: SourceClient;
   readonly progress: ProgressExchange;
+  readonly schemaLog: Pick<SchemaLogService, "read" | "append">;
   /** By topic and group, the source's offsets when this controller first found the group to consume here. */
   readonly movedAt: Map<string, string>;
   /** See `RestoredOffsets.mirror`. */

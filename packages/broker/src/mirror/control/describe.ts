@@ -4,7 +4,7 @@ import type { Task } from "@chronik/wal/internal";
 import { topicNamed } from "../../metadata/index.ts";
 import type { ReplicaServices } from "../../partitions/index.ts";
 import { type ProgressExchange, totalLag } from "../progress.ts";
-import { mirrorTopics, promotedTopics, settingsOf } from "../settings.ts";
+import { isFetched, mirrorTopics, promotedTopics, settingsOf } from "../settings.ts";
 import { listOf } from "./context.ts";
 import type { FollowerState } from "./follower.ts";
 import { describeSettings } from "./start.ts";
@@ -22,12 +22,22 @@ export function* describe(
   const image = services.image();
   const settings = settingsOf(image);
   if (settings === null) return {};
+  const nowMs = services.ports.clock.nowMs();
+  const schemasLag = { lagOffsets: state.schemasAtMs === null ? -1 : 0, lagMs: ageOf(state.schemasAtMs, nowMs) };
   const readOnly = mirrorTopics(image).map((topic) => {
     const { name, partitions, mirror } = topic;
     const reports = partitions.map(({ partition }) => progress.of(topic, partition));
-    const described = { name, partitionCount: partitions.length, ...totalLag(reports) };
+    const lag = isFetched(mirror) ? totalLag(reports) : schemasLag;
+    const described = { name, partitionCount: partitions.length, ...lag };
     const reason = mirror.stopReason ?? (settings.state === "stopped" ? "chronik mirror stop was run" : null);
     if (reason !== null) return { ...described, state: "stopped", reason };
+    if (!isFetched(mirror)) {
+      return {
+        ...described,
+        state: state.schemasFailure === null ? "following" : "failing",
+        reason: state.schemasFailure,
+      };
+    }
     const at = reports.findIndex((report) => report === undefined || report.failingMs >= FAILING_MS_MIN);
     if (at < 0) return { ...described, state: "following" };
     const problem = reports[at]?.problem ?? "it has no leader in this cluster that responds";
@@ -38,7 +48,6 @@ export function* describe(
     const reason = hasLateWrites ? describeLateWrites(state.lateRanges.get(name)) : null;
     return { name, partitionCount, state: "promoted", reason };
   });
-  const nowMs = services.ports.clock.nowMs();
   const isFollowing = settings.state === "following";
   const { obstacle } = state;
   const lasting = obstacle !== null && nowMs - obstacle.sinceMs >= FAILING_MS_MIN ? [obstacle] : [];

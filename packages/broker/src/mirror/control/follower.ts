@@ -1,9 +1,11 @@
 import { sleep, type Task } from "@chronik/wal/internal";
+import { SCHEMAS_TOPIC } from "../../metadata/index.ts";
 import { attempt, MirrorError } from "../error.ts";
 import { expectedSettings, settingsOf } from "../settings.ts";
 import type { ControlContext, Problem } from "./context.ts";
 import { findLateWrites } from "./late-writes.ts";
 import { applyPlan, readPlan } from "./plan.ts";
+import { copySchemas } from "./schemas.ts";
 import { findLaggard, publishOffsets, type Snapshot, takeSnapshot, withinEnds } from "./snapshot.ts";
 
 /** The pause between two rounds is ten times the time that the source took to respond, within these limits. */
@@ -11,6 +13,8 @@ const PAUSE_MS = { min: 2000, max: 30_000, factor: 10 };
 const CHECK_MS = 200;
 /** All offsets are sent again this often, because they may have been deleted here, or may have expired. */
 const REPUBLISH_MS = 60_000;
+/** The pause between two reads of a schema registry, each of which takes two requests per subject. */
+const SCHEMAS_PAUSE_MS = 30_000;
 
 /** What the controller has found in its rounds. */
 export class FollowerState {
@@ -21,6 +25,10 @@ export class FollowerState {
   offsetsAtMs: number | null = null;
   /** The same, if the snapshot was taken under the current settings and there was no problem. */
   completeAtMs: number | null = null;
+  /** When the source's registry had the schemas that were last copied through its API. */
+  schemasAtMs: number | null = null;
+  /** Why the last attempt to copy them has failed. */
+  schemasFailure: string | null = null;
   /** By promoted topic, the ranges of offsets that the source has beyond the copy. */
   lateRanges: ReadonlyMap<string, readonly string[]> = new Map();
 }
@@ -37,6 +45,7 @@ export class Follower {
   /** It is kept until it is published. A newer one could never be reached by a mirror that stays behind. */
   #pending: Snapshot | null = null;
   #groupProblems: readonly Problem[] = [];
+  #schemasDueMs = Number.NEGATIVE_INFINITY;
 
   constructor(context: ControlContext, state: FollowerState) {
     this.#context = context;
@@ -50,6 +59,7 @@ export class Follower {
       const startMs = clock.monotonicMs();
       const failure = yield* attempt(this.#readSource());
       const pauseMs = Math.min(Math.max(PAUSE_MS.min, PAUSE_MS.factor * (clock.monotonicMs() - startMs)), PAUSE_MS.max);
+      if (failure === null) yield* this.#copySchemas();
       // The time to a failure says nothing about the cost of a round.
       const endMs = clock.monotonicMs() + (failure === null ? pauseMs : PAUSE_MS.min);
       let obstacle = failure instanceof MirrorError ? { topic: null, message: failure.message } : failure;
@@ -77,10 +87,27 @@ export class Follower {
     const plan = yield* readPlan(context, settings);
     const problems = yield* applyPlan(context, plan, expectedSettings(image));
     this.#state.problems = [...problems, ...this.#groupProblems];
+    if (plan.topics.some(({ source, command }) => source.name === SCHEMAS_TOPIC && command !== null)) {
+      this.#schemasDueMs = Number.NEGATIVE_INFINITY;
+    }
     const snapshot = yield* takeSnapshot(context, plan);
     if ("message" in snapshot) return snapshot;
     this.#pending = this.#pending === null ? snapshot : withinEnds(this.#pending, snapshot);
     return null;
+  }
+
+  /** Runs between taking a snapshot and publishing it, so that it finds the schemas of the snapshot's records. */
+  *#copySchemas(): Task {
+    const { clock, logger } = this.#context.services.ports;
+    const state = this.#state;
+    if (clock.monotonicMs() < this.#schemasDueMs) return;
+    const atMs = clock.nowMs();
+    const outcome = yield* attempt(copySchemas(this.#context));
+    this.#schemasDueMs = clock.monotonicMs() + SCHEMAS_PAUSE_MS;
+    const reason = outcome instanceof MirrorError ? outcome.message : null;
+    if (reason === null) state.schemasAtMs = outcome === null ? null : atMs;
+    else if (state.schemasFailure === null) logger.warn("cannot mirror the schemas", { reason });
+    state.schemasFailure = reason;
   }
 
   /** Returns why the snapshot cannot be published yet, or null. */
@@ -101,7 +128,7 @@ export class Follower {
     if (failure === null || context.services.ports.clock.nowMs() - snapshot.atMs > PAUSE_MS.max) this.#pending = null;
     if (failure !== null) return { topic: null, message: failure };
     state.offsetsAtMs = snapshot.atMs;
-    if (state.problems.length === 0) state.completeAtMs = snapshot.atMs;
+    if (state.problems.length === 0 && state.schemasFailure === null) state.completeAtMs = snapshot.atMs;
     return null;
   }
 }

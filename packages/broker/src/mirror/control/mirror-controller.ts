@@ -59,7 +59,8 @@ export class MirrorController {
       this.#withClient(resumedSettings(image())?.sourceClusterId ?? null, (each) => start(each, request));
     if (request.dryRun) return yield* run();
     const response = yield* this.#change(run);
-    if (response.isStarted) Object.assign(this.state, { problems: [], obstacle: null, completeAtMs: null });
+    if (response.isStarted)
+      Object.assign(this.state, { problems: [], obstacle: null, completeAtMs: null, schemasFailure: null });
     return response;
   }
 

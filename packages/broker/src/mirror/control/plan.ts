@@ -14,6 +14,7 @@ import { expectedSettings, isSelected, type MirrorSettings } from "../settings.t
 import { NO_GROUPS, readGroups, type SourceGroups } from "../source/groups.ts";
 import { type AccessPlan, NO_ACCESS_PLAN, planAcls, planQuotas } from "./access.ts";
 import { type ControlContext, listOf, type Problem } from "./context.ts";
+import { withRegistryTopic } from "./schemas.ts";
 import { planTopics, type TopicsPlan } from "./topics.ts";
 
 const PROPOSALS_AT_ONCE = 16;
@@ -42,7 +43,7 @@ export function* readPlan(context: ControlContext, settings: MirrorSettings, opt
   const atMs = Math.floor(services.ports.clock.nowMs());
   yield* client.describe([]);
   const groups = skippedParts.includes("groups") ? NO_GROUPS : yield* attempt(readGroups(client, { requireStable }));
-  const source = yield* client.describe(null);
+  const source = yield* withRegistryTopic(context, settings, yield* client.describe(null));
   const topics = yield* planTopics(context, settings, source, forgotten);
   // They are read after the topics, so a new topic never arrives before the ACLs that were created for it.
   const acls = skippedParts.includes("acls") ? NO_ACCESS_PLAN : yield* planAcls(context);
@@ -99,7 +100,8 @@ export function* findOmissions(
   if (vendor.length > 0)
     notes.push(`the brokers' own topics are not copied: ${listOf(vendor.map(({ name }) => name!))}`);
   if (!visible.has(SCHEMAS_TOPIC) && isSelected(settings, SCHEMAS_TOPIC)) {
-    notes.push(`no schemas are copied, because the source shows no topic ${SCHEMAS_TOPIC}`);
+    const remedy = "to copy them from a registry, set schema.registry.url in the file of chronik.mirror.command.config";
+    notes.push(`no schemas are copied, because the source shows no topic ${SCHEMAS_TOPIC}; ${remedy}`);
   }
   const users = yield* attempt(client.request(null, describeUserScramCredentials, { users: null }));
   if (users instanceof MirrorError || users.errorCode !== errorCodes.NONE) {

@@ -3,7 +3,7 @@ import { errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka
 import type { promoteMirror } from "@chronik/kafka-protocol/internal";
 import { matchesPattern } from "@chronik/kafka-protocol/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
-import { OFFSETS_TOPIC, SCHEMA_ID_GAP, SCHEMAS_TOPIC } from "../../metadata/index.ts";
+import { OFFSETS_TOPIC, SCHEMAS_TOPIC } from "../../metadata/index.ts";
 import { commit } from "../commit.ts";
 import { invalid, MirrorError } from "../error.ts";
 import { totalLag } from "../progress.ts";
@@ -21,6 +21,7 @@ import { NO_GROUPS, readGroups, type SourceGroup } from "../source/groups.ts";
 import { LATEST, nameOf, readOffsets } from "../source/offsets.ts";
 import { type ControlContext, listOf, type Problem } from "./context.ts";
 import { applyPlan, findOmissions, readPlan } from "./plan.ts";
+import { copySchemas, countSkippedIds } from "./schemas.ts";
 import { findLaggard, type Publication, publishOffsets, type Snapshot, takeSnapshot } from "./snapshot.ts";
 
 /** The source must stay unchanged for this long. */
@@ -82,7 +83,10 @@ function* promotePlanned(promotion: Promotion): Task<Response> {
   // A source that has lost records and has grown back has the same end, so it must have confirmed the copy since.
   const publication = yield* catchUp(promotion, snapshot, startMs);
   yield* sleep(Math.max(0, Math.ceil(stillSinceMs + STILL_MS - clock.monotonicMs())));
-  const waitsFor = yield* findActivity(promotion, snapshot);
+  let waitsFor = yield* findActivity(promotion, snapshot);
+  // A registry is read only once the source is still, and that can take long enough for the source to change again.
+  const schemaNotes = waitsFor.length === 0 && includes({ name: SCHEMAS_TOPIC }) ? yield* copySchemas(context) : null;
+  if (schemaNotes !== null) waitsFor = yield* findActivity(promotion, snapshot);
   if (waitsFor.length > 0) return { waitsFor };
   if (typeof publication === "string") return { waitsFor: [publication] };
   // The application that wrote these topics may read others, which stay mirrors. Only now are its offsets known to be
@@ -98,7 +102,7 @@ function* promotePlanned(promotion: Promotion): Task<Response> {
     throw new MirrorError("a topic has changed during the promotion", errorCodes.REQUEST_TIMED_OUT);
   }
   if (!request.dryRun) yield* finish(promotion, topics, snapshot.ends);
-  const notes = [...plan.notes, ...omissions.notes];
+  const notes = [...plan.notes, ...omissions.notes, ...(schemaNotes ?? [])];
   const { movedGroupIds } = publication;
   if (movedGroupIds.length > 0)
     notes.push(`these groups already consume here, and keep their own offsets: ${listOf(movedGroupIds)}`);
@@ -193,16 +197,16 @@ function* promoteForced(promotion: Promotion): Task<Response> {
 }
 
 function* finish(
-  { context: { services }, settings, request, expected }: Promotion,
+  { context, settings, request, expected }: Promotion,
   topics: readonly MirrorTopic[],
   ends: Snapshot["ends"],
 ): Task {
+  const { services } = context;
   const entries = topics.map(({ name, topicId, mirror: { sourceTopicId } }) => {
-    return promotedEntry(name, { sourceTopicId, endOffsets: ends.get(topicId)! });
+    return promotedEntry(name, { sourceTopicId, endOffsets: ends.get(topicId) ?? [] });
   });
   if (request.topics === null) entries.push(settingsEntry({ ...settings, state: "promoted" }));
-  // The source's registry may have issued ids that were not copied, or may still do so.
-  const skippedSchemaIds = topics.some(({ name }) => name === SCHEMAS_TOPIC) ? SCHEMA_ID_GAP : 0;
+  const skippedSchemaIds = topics.some(({ name }) => name === SCHEMAS_TOPIC) ? yield* countSkippedIds(context) : 0;
   const promoted = topics.map(({ topicId }) => topicId);
   yield* commit(services, { kind: "alterMirror", expected, replace: false, entries, promoted, skippedSchemaIds });
   services.ports.logger.info("mirror topics were promoted", { topicCount: topics.length, isForced: request.force });

@@ -10,7 +10,7 @@ import { mapTasks, type Task, wait } from "@chronik/wal/internal";
 import { topicNamed } from "../../metadata/index.ts";
 import { errorName, MirrorError } from "../error.ts";
 import type { Progress } from "../progress.ts";
-import { followedTopics } from "../settings.ts";
+import { followedTopics, isFetched } from "../settings.ts";
 import type { SourceGroup } from "../source/groups.ts";
 import { LATEST, nameOf, partitionsOf, readOffsets, type SourcePartition } from "../source/offsets.ts";
 import type { ControlContext, Problem } from "./context.ts";
@@ -39,7 +39,7 @@ export interface Publication {
 export function* takeSnapshot({ client, services }: ControlContext, plan: Plan): Task<Snapshot | Problem> {
   if (plan.groups instanceof MirrorError) return { topic: null, message: plan.groups.message };
   const sources = new Map(plan.source.topics.map((topic) => [topic.topicId, topic]));
-  const topics = followedTopics(services.image());
+  const topics = followedTopics(services.image()).filter(({ mirror }) => isFetched(mirror));
   const hidden = topics.find(({ mirror }) => !sources.has(mirror.sourceTopicId))?.name;
   if (hidden !== undefined) return { topic: hidden, message: `the source does not show topic ${hidden}` };
   const lists = topics.map(({ mirror }) => partitionsOf(sources.get(mirror.sourceTopicId)!));

@@ -23,6 +23,7 @@ import {
 } from "../settings.ts";
 import { type ControlContext, listOf } from "./context.ts";
 import { findOmissions, readPlan } from "./plan.ts";
+import { checkRegistry } from "./schemas.ts";
 
 type Request = RequestOf<typeof startMirror>;
 
@@ -64,7 +65,8 @@ export function* start(context: ControlContext, request: Request): Task<Response
   const plan = yield* readPlan(context, settings, { forgotten });
   if (plan.groups instanceof MirrorError) throw plan.groups;
   const omissions = yield* findOmissions(context, settings, plan);
-  const obstacles = [...plan.problems, ...omissions.problems].map(({ message }) => message);
+  const schemas = yield* checkRegistry(context, plan);
+  const obstacles = [...plan.problems, ...omissions.problems, ...schemas.problems].map(({ message }) => message);
   const { nodesWithoutSource } = yield* context.progress.collect();
   if (nodesWithoutSource.length > 0) {
     obstacles.push(
@@ -91,7 +93,7 @@ export function* start(context: ControlContext, request: Request): Task<Response
     groupCount: plan.groups.groups.filter(({ offsets }) => offsets.keys().some((topic) => names.has(topic))).length,
     aclCount: plan.acls.count,
     quotaCount: plan.quotas.count,
-    notes: [...plan.notes, ...omissions.notes],
+    notes: [...plan.notes, ...omissions.notes, ...schemas.notes],
     obstacles,
   };
 }

@@ -1,5 +1,11 @@
 /** Plans the creation of the mirror topics, and the changes that keep them like their sources. */
-import { describeConfigs, errorCodes, type MetadataResponse, type ResponseOf } from "@chronik/kafka-protocol";
+import {
+  describeConfigs,
+  errorCodes,
+  type MetadataResponse,
+  type ResponseOf,
+  ZERO_UUID,
+} from "@chronik/kafka-protocol";
 import { RECORD_TOPIC_CONFIGS, SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
 import { mapTasks, type Task } from "@chronik/wal/internal";
 import { CONFIG_RESOURCE } from "../../config/index.ts";
@@ -16,6 +22,7 @@ import { attempt, errorName, MirrorError } from "../error.ts";
 import { followedTopics, isSelected, type MirrorSettings, type MirrorTopic, promotedTopics } from "../settings.ts";
 import type { SourceTopic } from "../source/offsets.ts";
 import { type ControlContext, listOf, type Problem } from "./context.ts";
+import { findIdConflict, registryTopicCommand } from "./schemas.ts";
 
 const TOPICS_PER_REQUEST = 200;
 /** The value of `configSource` for a topic's own configuration. */
@@ -102,7 +109,7 @@ function* readConfigs(
 /** Returns the command and the names of the topic's own settings that are left out, or else why it cannot be copied. */
 function planTopic(
   { services }: ControlContext,
-  { keepsRecords }: MirrorSettings,
+  settings: MirrorSettings,
   { name, topicId: sourceTopicId, partitions }: PlannedTopic["source"],
   described: DescribedConfigs | undefined,
 ): { readonly command: MetadataCommand | null; readonly uncopied: readonly string[] } | string {
@@ -113,10 +120,16 @@ function planTopic(
     const conflict = name === SCHEMAS_TOPIC ? ", and its schema ids would conflict with the source's" : "";
     return `topic ${name} already exists in this cluster${conflict}; delete it here, or ${exclude}`;
   }
+  const idConflict = local === undefined && name === SCHEMAS_TOPIC ? findIdConflict(image, settings) : null;
+  if (idConflict !== null) return idConflict;
+  if (sourceTopicId === ZERO_UUID) {
+    return { command: local === undefined ? registryTopicCommand(services) : null, uncopied: [] };
+  }
   if (described?.errorCode !== errorCodes.NONE) {
     const cause = errorName(described?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
     return `cannot read the settings of topic ${name} (${cause}); grant DescribeConfigs on it at the source, or ${exclude}`;
   }
+  const { keepsRecords } = settings;
   const partitionCount = partitions.length;
   const request = { name, partitionCount, replicationFactor: -1, assignments: null };
   const values = described.configs.flatMap(({ name, value, configSource }) => {

@@ -1,9 +1,10 @@
 import { type Scope, sleep, type Task } from "@chronik/wal/internal";
+import { SCHEMAS_TOPIC } from "../../metadata/index.ts";
 import type { Partition, ReplicaServices } from "../../partitions/index.ts";
 import { commit } from "../commit.ts";
 import { attempt, MirrorError } from "../error.ts";
 import type { MirrorSource } from "../ports.ts";
-import { type MirrorSettings, settingsOf } from "../settings.ts";
+import { isFetched, type MirrorSettings, settingsOf } from "../settings.ts";
 import { EARLIEST, LATEST, partitionsOf, readOffsets } from "../source/offsets.ts";
 import { SourceClient } from "../source/source-client.ts";
 import { type FetchContext, fetchFrom } from "./fetch-loop.ts";
@@ -40,7 +41,10 @@ export class RecordCopier {
     this.#source = source;
     this.#host = {
       nowMs: () => clock.nowMs(),
-      mirrorOf: ({ key }) => services.image().topics.get(key.topicId)?.mirror,
+      mirrorOf: ({ key }) => {
+        const mirror = services.image().topics.get(key.topicId)?.mirror;
+        return mirror !== undefined && isFetched(mirror) ? mirror : undefined;
+      },
       onSkipped: ({ partition: { topic, key } }, from, to) => {
         const range = { topic, partition: key.partition, from, to };
         if (!this.skipped.has(topic)) logger.warn("the source has deleted records before they were mirrored", range);
@@ -60,7 +64,8 @@ export class RecordCopier {
     const settings = settingsOf(this.#services.image());
     for (const partition of settings === null ? [] : this.#services.replicas.all()) {
       if (known.has(partition) || partition.leadingEpoch === undefined || !this.#host.mirrorOf(partition)) continue;
-      const startsLate = settings!.sinceMs >= 0 && partition.config.compaction === null;
+      const startsLate =
+        settings!.sinceMs >= 0 && partition.config.compaction === null && partition.topic !== SCHEMAS_TOPIC;
       this.#copies.add(new PartitionCopy(partition, this.#host, startsLate));
     }
     return [...this.#copies];

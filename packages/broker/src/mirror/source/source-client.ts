@@ -9,7 +9,7 @@ import {
 import { type Task, wait } from "@chronik/wal/internal";
 import type { Address } from "../../ports.ts";
 import { attempt, errorName, invalid, MirrorError } from "../error.ts";
-import type { MirrorSource, SourceConnection, SourceRequestOptions } from "../ports.ts";
+import type { MirrorSource, SourceConnection, SourceRegistry, SourceRequestOptions } from "../ports.ts";
 
 /** The first version of Metadata with topic ids that are always set, from Kafka 3.1. */
 const METADATA_VERSION_MIN = 12;
@@ -88,6 +88,15 @@ export class SourceClient {
     if (address === undefined) throw new MirrorError(`broker ${broker} of the source is offline`);
     // A fetch waits at the broker, and would delay the other requests on its connection.
     return yield* this.#send(address, api.name === "Fetch" ? "fetch" : "other", api, body, options);
+  }
+
+  /** Returns the schema registry that this node's configuration names, or null. */
+  *findRegistry(): Task<SourceRegistry | null> {
+    const source = this.#source();
+    if (source.findRegistry === undefined) return null;
+    return yield* wait<SourceRegistry | null>((done) =>
+      source.findRegistry!((registry) => done(registry instanceof Error ? invalid(registry.message) : registry)),
+    );
   }
 
   close(): void {
