@@ -29,8 +29,10 @@ export const COMMAND_GROUPS = {
   help: "Get help:",
 } as const;
 
-/** Adds the client commands to a program. Returns `member`, to which the server adds its offline subcommand. */
-export function addClientCommands(program: DocumentedCommand): { readonly member: DocumentedCommand } {
+/** Adds the client commands to a program. Returns those to which the server adds a subcommand that opens a directory. */
+export function addClientCommands(
+  program: DocumentedCommand,
+): Readonly<Record<"member" | "mirror", DocumentedCommand>> {
   program.commandsGroup(COMMAND_GROUPS.data);
   addRecordCommands(program);
   addTopicCommands(program);
@@ -51,7 +53,7 @@ export function addClientCommands(program: DocumentedCommand): { readonly member
   addConfigCommands(program);
   addFeatureCommands(program);
   addBackupCommands(program);
-  addMirrorCommands(program);
+  const mirror = addMirrorCommands(program);
   addCompareCommand(program);
-  return { member };
+  return { member, mirror };
 }

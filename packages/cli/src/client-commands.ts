@@ -24,6 +24,7 @@ export {
 } from "./groups/group-commands.ts";
 export { drainMembers } from "./members/drain.ts";
 export { demoteMember, listMembers, promoteMember, removeMember } from "./members/member-commands.ts";
+export { importUsersCommand } from "./mirror/import-users.ts";
 export { promoteMirrorCommand } from "./mirror/promote.ts";
 export { startMirrorCommand } from "./mirror/start.ts";
 export { mirrorStatusCommand } from "./mirror/status.ts";

@@ -31,6 +31,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
   ElectLeaders: "alter",
   Fetch: "read",
   Heartbeat: "read",
+  ImportUsers: "alter",
   IncrementalAlterConfigs: "alter the configurations of",
   InitProducerId: "write to any topic of",
   InitializeShareState: "read",

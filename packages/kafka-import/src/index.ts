@@ -7,5 +7,6 @@ export { type ImportOptions, planImport, requireComplete } from "./plan/plan-imp
 export { printPlan, printResult, printStartCommand } from "./report.ts";
 export { untilNextCheckpoint } from "./source/kafka-running.ts";
 export { openKafkaLogDirs } from "./source/kafka-source.ts";
+export { readKafkaUsers } from "./source/kafka-users.ts";
 export { syncTree } from "./write/sync-tree.ts";
 export { writeImport } from "./write/write-import.ts";

@@ -27,6 +27,7 @@ test("each operation keeps its key and its name", () => {
     "20018 DescribeMirror",
     "20019 PromoteMirror",
     "20020 StopMirror",
+    "20021 ImportUsers",
   ]);
 });
 

@@ -13,7 +13,7 @@ import { cluster } from "./cluster.ts";
 import { addConfigCommands } from "./config/commands.ts";
 import { addCommonFlags, parseBasePort } from "./flags.ts";
 import { addForkCommand } from "./fork/commands.ts";
-import { addImportCommand } from "./import/commands.ts";
+import { addImportCommand, addImportUsersCommand } from "./import/commands.ts";
 import { addRecoverCommand } from "./recover/commands.ts";
 import { addRestoreCommand } from "./restore/commands.ts";
 import { start } from "./start/start.ts";
@@ -124,7 +124,9 @@ export function createProgram(version: string): DocumentedCommand {
     )
     .action(cluster);
   addConfigCommands(program);
-  addRecoverCommand(addClientCommands(program).member);
+  const { member, mirror } = addClientCommands(program);
+  addRecoverCommand(member);
+  addImportUsersCommand(mirror);
   addRestoreCommand(program.commandsGroup(COMMAND_GROUPS.cluster));
   addStorageCommands(program.commandsGroup(COMMAND_GROUPS.directories));
   addImportCommand(program);

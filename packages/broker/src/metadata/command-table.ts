@@ -268,8 +268,13 @@ const COMMANDS: { readonly [Kind in CommandKind]: CommandDefinition<Kind> } = {
     apply: applyAlterClientMetrics,
   },
   alterAccess: {
-    write: ({ changes }) => ({ entries: changes.map(writeAccessChange) }),
-    read: ({ entries }) => ({ kind: "alterAccess", changes: (entries ?? []).map(readAccessChange) }),
+    level: ({ newUsers }) => (newUsers === undefined ? LEVELS.oldest : LEVELS.safeDefaults),
+    write: ({ changes, newUsers = [] }) => ({ entries: changes.map(writeAccessChange), newUsers: [...newUsers] }),
+    read: ({ entries, newUsers }) => ({
+      kind: "alterAccess",
+      changes: (entries ?? []).map(readAccessChange),
+      ...(newUsers?.length && { newUsers }),
+    }),
     apply: applyAlterAccess,
   },
   allocateProducerIds: {

@@ -252,6 +252,8 @@ export interface AlterAccess {
   readonly kind: "alterAccess";
   /** Applied in order, atomically. */
   readonly changes: readonly AccessChange[];
+  /** The command is rejected if one of these SCRAM users exists. Not empty. */
+  readonly newUsers?: readonly string[];
 }
 
 /** Atomically changes the dynamic configurations of one node, or the cluster-wide defaults (KIP-226). */

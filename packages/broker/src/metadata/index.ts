@@ -187,6 +187,7 @@ export { SCHEMA_BATCH_BYTES_MAX, schemasTopicRequest } from "./schemas-topic-req
 export {
   credentialVersion,
   deletionCount,
+  hasCredential,
   hasHadUsers,
   MECHANISM_NAMES,
   mechanismOf,
@@ -197,6 +198,7 @@ export {
   scramChanges,
   scramCredential,
   scramCredentialFrom,
+  scramProblem,
   scramUsers,
   storedForm,
 } from "./scram-credentials.ts";

@@ -15,6 +15,10 @@ export const MECHANISM_NAMES = Object.keys(SCRAM_MECHANISMS) as readonly ScramMe
 /** Kafka's limits. The client computes this many iterations for each authentication. */
 export const SCRAM_ITERATIONS = { min: 4096, max: 16_384 } as const;
 
+/** Limits on credentials, which every node keeps in memory. */
+const NAME_LENGTH_MAX = 1024;
+const SALT_BYTES_MAX = 1024;
+
 /** A salted password as defined by RFC 5802. */
 export interface SaltedPassword {
   readonly salt: Uint8Array;
@@ -57,6 +61,22 @@ export function scramCredential(
 ): ScramCredential | undefined {
   const text = access.scramCredentials.get(keyOf(mechanism, user));
   return text === undefined ? undefined : readCredential(text);
+}
+
+export function hasCredential(image: MetadataImage, user: string): boolean {
+  return MECHANISM_NAMES.some((mechanism) => image.access.scramCredentials.has(keyOf(mechanism, user)));
+}
+
+/** Returns the limit that a new credential exceeds, or null. */
+export function scramProblem(
+  user: string,
+  { iterations, salt }: Omit<SaltedPassword, "saltedPassword">,
+): string | null {
+  const { min, max } = SCRAM_ITERATIONS;
+  if (iterations < min) return `too few iterations: ${iterations}; at least ${min} are needed`;
+  if (iterations > max) return `too many iterations: ${iterations}; at most ${max} are allowed`;
+  if (user.length > NAME_LENGTH_MAX) return `the user name is longer than ${NAME_LENGTH_MAX} characters`;
+  return salt.length > SALT_BYTES_MAX ? `the salt is longer than ${SALT_BYTES_MAX} bytes` : null;
 }
 
 export function readCredential(text: string): ScramCredential {

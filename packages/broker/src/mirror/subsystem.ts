@@ -1,11 +1,12 @@
 import { type AnyApi, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
-import { describeMirror, promoteMirror, startMirror, stopMirror } from "@chronik/kafka-protocol/internal";
+import { describeMirror, importUsers, promoteMirror, startMirror, stopMirror } from "@chronik/kafka-protocol/internal";
 import type { Scope, Task } from "@chronik/wal/internal";
 import type { ReplicaServices } from "../partitions/index.ts";
 import { type Handler, handler } from "../requests/index.ts";
 import type { Subsystem } from "../subsystem/index.ts";
 import type { ControlContext } from "./control/context.ts";
 import { MirrorController } from "./control/mirror-controller.ts";
+import { addUsers } from "./control/users.ts";
 import { attempt, MirrorError } from "./error.ts";
 import { checkCopies, checkMirror, checkRounds } from "./findings.ts";
 import type { MirrorSource } from "./ports.ts";
@@ -81,6 +82,7 @@ export function mirrorSubsystem(
         serve(describeMirror, (each) => each.describe()),
         serve(promoteMirror, (each, request) => each.promote(request)),
         serve(stopMirror, (each) => each.stop()),
+        serve(importUsers, (_each, request) => addUsers(services, request)),
       ),
     onMetadata({ before, after }) {
       if (before.mirror !== after.mirror) update();

@@ -10,7 +10,7 @@ import { NONE } from "./list-flag.ts";
 const PROMOTE_TIMEOUT_SECONDS = 120;
 
 /** `chronik mirror …`. */
-export function addMirrorCommands(program: DocumentedCommand): void {
+export function addMirrorCommands(program: DocumentedCommand): DocumentedCommand {
   const mirror = program.command("mirror").description("Copy a running cluster into this one, and take over from it");
   addStartCommand(mirror);
   addStatusCommand(mirror);
@@ -21,6 +21,7 @@ export function addMirrorCommands(program: DocumentedCommand): void {
     .detail("This also ends the check for late writes to promoted topics, and clears those that were reported.")
     .example("Pause the mirror, or remove it after the promotion", "chronik mirror stop")
     .action(lazyAction("stopMirrorCommand"));
+  return mirror;
 }
 
 function addStartCommand(mirror: DocumentedCommand): void {

@@ -15,9 +15,11 @@ export type MirrorPlan = ResponseOf<typeof operations.startMirror>;
 export type MirrorDescription = ResponseOf<typeof operations.describeMirror>;
 export type PromoteMirrorRequest = RequestInputOf<typeof operations.promoteMirror>;
 export type MirrorPromotion = ResponseOf<typeof operations.promoteMirror>;
+export type ImportUsersRequest = RequestInputOf<typeof operations.importUsers>;
+export type UserImport = ResponseOf<typeof operations.importUsers>;
 export type MirrorStop = ResponseOf<typeof operations.stopMirror>;
 
-type Operation = (typeof operations)["startMirror" | "describeMirror" | "promoteMirror" | "stopMirror"];
+type Operation = (typeof operations)["startMirror" | "describeMirror" | "promoteMirror" | "stopMirror" | "importUsers"];
 
 /** For a plan or a promotion, the controller reads all topics, groups and ACLs of the source before it responds. */
 const SOURCE_READ_TIMEOUT_MS = 180_000;
@@ -43,6 +45,11 @@ export function promoteMirror(cluster: Cluster, request: PromoteMirrorRequest): 
 /** Stops reading from the source. Topics that were not promoted stay read-only. */
 export function stopMirror(cluster: Cluster): Promise<MirrorStop> {
   return send(cluster, "stop the mirror", operations.stopMirror, {});
+}
+
+/** Creates the SCRAM users of another cluster that this one lacks. */
+export function importUsers(cluster: Cluster, request: ImportUsersRequest): Promise<UserImport> {
+  return send(cluster, "import the users", operations.importUsers, request);
 }
 
 /** Returns whether an operation failed because the controller could not read the source. */

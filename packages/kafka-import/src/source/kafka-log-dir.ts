@@ -40,7 +40,7 @@ export interface KafkaReplica {
   readonly epochs: readonly EpochStart[];
 }
 
-const METADATA_TOPIC = "__cluster_metadata";
+export const METADATA_TOPIC = "__cluster_metadata";
 const PARTITION_DIRECTORY = /^([a-zA-Z0-9._-]{1,249})-(\d+)$/;
 /** Replicas that were deleted or are moving to another directory of the same broker. */
 const TRANSIENT_DIRECTORY = /\.[0-9a-f]{32}-(delete|future|stray)$/;
@@ -80,7 +80,7 @@ export function readKafkaLogDir(argument: string): KafkaLogDir {
   return { path, ...meta, isClean, replicas, metadataDir: metadata ? join(path, metadata.name) : null };
 }
 
-function readMeta(path: string): Pick<KafkaLogDir, "nodeId" | "clusterId" | "isKraft"> {
+export function readMeta(path: string): Pick<KafkaLogDir, "nodeId" | "clusterId" | "isKraft"> {
   const file = join(path, META_FILE);
   if (!existsSync(file)) {
     const inside = readdirSync(path).find((name) => existsSync(join(path, name, META_FILE)));

@@ -41,6 +41,8 @@ export class KafkaMetadata {
   nextProducerId = 0;
   /** The end of the metadata log. */
   end: LogEnd = { epoch: -1, endOffset: 0 };
+  /** The file in which an incomplete or corrupt batch has ended the reading, or null. */
+  badFile: string | null = null;
   /** Records of the open metadata transaction, which may never be committed. */
   #open: MetadataRecord[] | null = null;
 
@@ -161,7 +163,8 @@ export function readKafkaMetadata(directory: string): KafkaMetadata {
       throw new ProtocolError("INVALID_BATCH", `${snapshot} is corrupt`);
     }
     metadata.end = { epoch, endOffset: from };
-    for (const name of names.filter(isLogFileName)) if (!readFile(join(directory, name), from, metadata)) break;
+    const segments = names.filter(isLogFileName).map((name) => join(directory, name));
+    metadata.badFile = segments.find((path) => !readFile(path, from, metadata)) ?? null;
     return metadata;
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;

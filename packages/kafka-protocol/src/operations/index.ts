@@ -16,12 +16,14 @@ import { describeHealth } from "./describe-health.ts";
 import { describeOffsetGaps } from "./describe-offset-gaps.ts";
 import { describeQueue } from "./describe-queue.ts";
 import { discardDeletedTopics } from "./discard-deleted-topics.ts";
+import { importUsers } from "./import-users.ts";
 import { listDelayedJobs, listUnfinishedJobs } from "./list-jobs.ts";
 import { describeMirror, promoteMirror, startMirror, stopMirror } from "./mirror.ts";
 import { initializeShareState, removeJobs } from "./remove-jobs.ts";
 
 export * from "./backup.ts";
 export * from "./describe-offset-gaps.ts";
+export * from "./import-users.ts";
 export * from "./list-jobs.ts";
 export * from "./mirror.ts";
 export type { Operation } from "./operation.ts";
@@ -57,6 +59,7 @@ const declared = [
   describeMirror,
   promoteMirror,
   stopMirror,
+  importUsers,
 ] as const;
 
 export type AnyOperation = (typeof declared)[number];

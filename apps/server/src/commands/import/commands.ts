@@ -1,4 +1,14 @@
-import { collecting, type DocumentedCommand, parseNumber, run, subcommand } from "@chronik/cli";
+import {
+  addConfirmOptions,
+  clientCommand,
+  collecting,
+  type DocumentedCommand,
+  lazyAction,
+  parseNumber,
+  run,
+  subcommand,
+} from "@chronik/cli";
+import { readKafkaUsers } from "@chronik/kafka-import";
 import { type ImportFlags, importKafka } from "./import-kafka.ts";
 
 /** Adds `chronik import`. */
@@ -35,4 +45,24 @@ export function addImportCommand(program: DocumentedCommand): void {
       "chronik import /mnt/broker1/data /mnt/broker2/data /mnt/broker3/data --data /var/lib/chronik",
     )
     .action((directories: string[], flags: ImportFlags) => run((output) => importKafka(directories, flags, output)));
+}
+
+/** Adds `chronik mirror import-users`. */
+export function addImportUsersCommand(mirror: DocumentedCommand): void {
+  addConfirmOptions(clientCommand(mirror, "import-users", { isDestructive: true }))
+    .description("Copy the SCRAM users from Apache Kafka's metadata directory into the running cluster")
+    .argument("<directory>", "The metadata.log.dir of a KRaft broker or controller, or else its first log.dirs entry")
+    .option("--json", "Print one JSON object, with complete lists")
+    .detail(
+      "The users keep their passwords. The directory is only read, so it may be in use. A copy needs meta.properties " +
+        "and __cluster_metadata-0. If this cluster has a mirror, the directory must belong to its source.",
+    )
+    .detail(
+      "A user that exists here, or that a node's configuration defines, is listed and left unchanged. The exit code " +
+        "is 1 if a credential is not supported.",
+    )
+    .example("Show which users would be created", "chronik mirror import-users /var/lib/kafka/data --dry-run")
+    .action((directory: string, ...rest: unknown[]) =>
+      lazyAction("importUsersCommand")(() => readKafkaUsers(directory), ...rest),
+    );
 }

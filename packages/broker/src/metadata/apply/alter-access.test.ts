@@ -27,6 +27,16 @@ it("sets, replaces and removes entries of each kind independently", () => {
   expect(altered(two, { kind: "acls", key: "none", value: null })).toBe(two);
 });
 
+it("changes nothing if a user that must be new has a credential, even for another mechanism", () => {
+  const image = altered(EMPTY_IMAGE, { kind: "scramCredentials", key: "SCRAM-SHA-256/alice", value: "{}" });
+  const changes: AccessChange[] = [{ kind: "scramCredentials", key: "SCRAM-SHA-512/alice", value: "{}" }];
+  const command = { kind: "alterAccess", changes, newUsers: ["bob", "alice"] } as const;
+  const outcome = applyAlterAccess(image, command);
+  expect(outcome.image).toBe(image);
+  expect(outcome.result.message).toBe("user alice exists");
+  expect(applyAlterAccess(EMPTY_IMAGE, command).result.error).toBe(0);
+});
+
 it("includes every entry in snapshots", () => {
   const image = altered(
     EMPTY_IMAGE,

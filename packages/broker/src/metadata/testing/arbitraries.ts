@@ -165,7 +165,14 @@ const commands: { readonly [Kind in CommandKind]: Variants<CommandOf<Kind>> } = 
       source: nodeId,
     }),
   ],
-  alterAccess: [fc.record({ kind: fc.constant("alterAccess" as const), changes: accessChanges })],
+  alterAccess: [
+    fc.record({ kind: fc.constant("alterAccess" as const), changes: accessChanges }),
+    fc.record({
+      kind: fc.constant("alterAccess" as const),
+      changes: accessChanges,
+      newUsers: fc.array(name, { minLength: 1 }),
+    }),
+  ],
   createTopic: [
     createTopic,
     createSmallTopic,

@@ -18,6 +18,7 @@ import { withRegistryTopic } from "./schemas.ts";
 import { planTopics, type TopicsPlan } from "./topics.ts";
 
 const PROPOSALS_AT_ONCE = 16;
+const IMPORT = "chronik mirror import-users copies SCRAM users from Kafka's metadata directory";
 
 export interface Plan extends TopicsPlan {
   /** The time before anything was read. */
@@ -105,11 +106,11 @@ export function* findOmissions(
   }
   const users = yield* attempt(client.request(null, describeUserScramCredentials, { users: null }));
   if (users instanceof MirrorError || users.errorCode !== errorCodes.NONE) {
-    notes.push("users are not copied, and the source does not list them");
+    notes.push(`users are not copied, and the source does not list them; ${IMPORT}`);
   } else {
     const known = scramUsers(services.image());
     const missing = users.results.map(({ user }) => user).filter((user) => !known.has(user));
-    if (missing.length > 0) notes.push(`these SCRAM users are missing here: ${listOf(missing.sort(), 100)}`);
+    if (missing.length > 0) notes.push(`these SCRAM users are missing here: ${listOf(missing.sort(), 100)}; ${IMPORT}`);
   }
   // Metadata silently omits the topics that the mirror may not describe. The log directories list them all.
   const directories = yield* attempt(

@@ -17,6 +17,8 @@ import {
   describeOffsetGaps,
   describeQueue,
   discardDeletedTopics,
+  IMPORTED_USERS_MAX,
+  importUsers,
   LOST_BACKUPS_MAX,
   promoteMirror,
   REPAIR_GAPS_MAX,
@@ -52,4 +54,6 @@ export const ELEMENT_LIMITS: ReadonlyMap<number, number> = new Map([
   [acknowledgeLosses.key, 10_000],
   [startMirror.key, 1000],
   [promoteMirror.key, 1000],
+  // A user has up to two credentials.
+  [importUsers.key, 3 * IMPORTED_USERS_MAX],
 ]);

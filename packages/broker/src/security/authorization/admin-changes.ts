@@ -68,6 +68,8 @@ const OPERATION_CHANGES: { readonly [Api in AnyOperation as Api["name"]]: Descri
   DescribeMirror: null,
   PromoteMirror: ({ dryRun, force }, { topics = [] }) =>
     dryRun ? [] : topics.map(({ name }) => `${name}${force ? " (forced)" : ""}`),
+  ImportUsers: ({ dryRun }, { users = [] }) =>
+    dryRun ? [] : users.filter(({ outcome }) => outcome === "new").map(({ name }) => name!),
   StopMirror: (_request, response) => done([response]).map(() => "the mirror"),
 };
 

@@ -12,6 +12,7 @@ import {
   describeQueue,
   describeTopicRestore,
   discardDeletedTopics,
+  importUsers,
   initializeShareState,
   listDelayedJobs,
   listUnfinishedJobs,
@@ -62,6 +63,7 @@ export const OPERATION_RULES: { readonly [Api in AnyOperation as Api["name"]]: R
   StartMirror: whole(startMirror, onCluster("alter")),
   DescribeMirror: both(whole(describeMirror, onCluster("describe")), open(describeMirror, withoutHiddenMirrors)),
   PromoteMirror: whole(promoteMirror, onCluster("alter")),
+  ImportUsers: whole(importUsers, onCluster("alter")),
   StopMirror: whole(stopMirror, onCluster("alter")),
 };
 

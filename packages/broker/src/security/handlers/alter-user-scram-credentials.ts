@@ -1,13 +1,13 @@
 import { alterUserScramCredentials, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { CommandResult, MetadataImage } from "../../metadata/index.ts";
 import {
-  MECHANISM_NAMES,
+  hasCredential,
   mechanismOf,
-  SCRAM_ITERATIONS,
   SCRAM_MECHANISMS,
   scramChanges,
   scramCredential,
   scramCredentialFrom,
+  scramProblem,
   withTokenRemovals,
 } from "../../metadata/index.ts";
 import type { Hashing } from "../../ports.ts";
@@ -19,9 +19,6 @@ type Upsertion = Request["upsertions"][number];
 type Result = ElementOf<ResponseInputOf<typeof alterUserScramCredentials>["results"]>;
 type Alteration = Request["deletions"][number] | Upsertion;
 
-/** Limits on credentials, which every node keeps in memory. */
-const NAME_LENGTH_MAX = 1024;
-const SALT_BYTES_MAX = 1024;
 /** The request carries no timeout. */
 const TIMEOUT_MS = 10_000;
 
@@ -66,10 +63,6 @@ export function alterUserScramCredentialsHandler(
   });
 }
 
-function hasCredential(image: MetadataImage, user: string): boolean {
-  return MECHANISM_NAMES.some((mechanism) => scramCredential(image, mechanism, user) !== undefined);
-}
-
 /** Whether a user that was just deleted has a PLAIN password, or one that was just changed has a different one. */
 function keepsPlainPassword({ ports, image }: Services, hashing: Hashing, alteration: Alteration): boolean {
   const passwords = new Set(ports.listenerSettings?.plainPasswords?.(alteration.name));
@@ -112,13 +105,9 @@ function validate(image: MetadataImage, alteration: Alteration, isDuplicate: boo
   return { error: errorCodes.DUPLICATE_RESOURCE, message };
 }
 
-function problemOf({ name, iterations, salt, saltedPassword }: Upsertion): string | null {
-  const { min, max } = SCRAM_ITERATIONS;
-  if (iterations < min) return `too few iterations: ${iterations}; at least ${min} are needed`;
-  if (iterations > max) return `too many iterations: ${iterations}; at most ${max} are allowed`;
-  if (name.length > NAME_LENGTH_MAX) return `the user name is longer than ${NAME_LENGTH_MAX} characters`;
-  if (salt.length > SALT_BYTES_MAX) return `the salt is longer than ${SALT_BYTES_MAX} bytes`;
-  return salt.length === 0 || saltedPassword.length === 0 ? "the salt or the salted password is empty" : null;
+function problemOf(upsertion: Upsertion): string | null {
+  const isEmpty = upsertion.salt.length === 0 || upsertion.saltedPassword.length === 0;
+  return scramProblem(upsertion.name, upsertion) ?? (isEmpty ? "the salt or the salted password is empty" : null);
 }
 
 function unacceptable(message: string): CommandResult {

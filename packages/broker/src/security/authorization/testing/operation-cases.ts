@@ -10,6 +10,7 @@ import {
   describeQueue,
   describeTopicRestore,
   discardDeletedTopics,
+  importUsers,
   initializeShareState,
   listDelayedJobs,
   listUnfinishedJobs,
@@ -110,6 +111,7 @@ export const OPERATION_CASES: readonly Case[] = [
   ...when(startMirror, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(describeMirror, { denied: ["describe cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(promoteMirror, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
+  ...when(importUsers, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(stopMirror, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
   ...when(acknowledgeLosses, { denied: ["alter cluster"], request: {}, response: NOT_ON_CLUSTER }),
 ];
