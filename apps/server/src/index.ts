@@ -12,6 +12,7 @@ export type {
   BackupSource,
   ClientSettings,
   ClusterOptions,
+  ClusterSource,
   ConnectOptions,
   DecodedRecord,
   DecodeOptions,

@@ -24,6 +24,9 @@ const FOR_TESTS: ConfigValues = {
   "chronik.admin.port": 0,
 };
 
+/** A short retention would empty restored or copied topics during the test. */
+export const WITHOUT_EXPIRATION: ConfigValues = { "log.retention.check.interval.ms": 2 ** 31 - 1 };
+
 export interface NodeLocation {
   readonly nodeId: number;
   /** 0 selects an ephemeral port. */

@@ -1,4 +1,4 @@
-import type { BrokerNode } from "@chronik/broker";
+import type { BrokerNode, BrokerNodeInit } from "@chronik/broker";
 import { ServerError } from "@chronik/common";
 import type { HeldPorts } from "../adapters/held-port.ts";
 import { restrictsClients } from "../config/client-protection.ts";
@@ -8,6 +8,7 @@ import type { Machine } from "../node/machine.ts";
 import type { NodePorts } from "../node/ready-message.ts";
 import { controlRoutes } from "./controls/http/control-routes.ts";
 import type { Testbed } from "./controls/testbed.ts";
+import type { SourceLink } from "./copy/source-link.ts";
 import type { KafkaLogger } from "./types.ts";
 
 /** Kafka broker settings by name. */
@@ -22,6 +23,8 @@ export interface MemberOptions {
   readonly machine?: Machine;
   /** Default: no test controls. */
   readonly testbed?: Testbed;
+  /** The cluster that the node copies when it first starts. It requires `testbed`. */
+  readonly sourceLink?: SourceLink | undefined;
 }
 
 /** One node embedded in a host process. A fatal error stops the node, never the process. */
@@ -48,7 +51,7 @@ export class Member {
     const node = new ChronikNode({
       config,
       logger,
-      createBroker: testbed?.nodes.createBroker,
+      createBroker: testbed && ((init) => testbed.nodes.createBroker(this.#withSourceLink(init))),
       onFatal: (error) => this.#fail(node, error),
       ...(machine && { machine }),
       heldPorts,
@@ -92,8 +95,14 @@ export class Member {
     });
   }
 
+  #withSourceLink(init: BrokerNodeInit): BrokerNodeInit {
+    const { sourceLink } = this.#options;
+    return sourceLink && init.mirrorSource ? { ...init, mirrorSource: sourceLink.wrap(init.mirrorSource) } : init;
+  }
+
   #config() {
-    const { configs, logger, warn = (message) => logger.warn(message) } = this.#options;
+    const { sourceLink, logger, warn = (message) => logger.warn(message) } = this.#options;
+    const configs = { ...this.#options.configs, ...sourceLink?.configs };
     const flags = Object.entries(configs).map(([name, value]) => ({ name, value: String(value), origin: "configs" }));
     const sources = { file: undefined, environment: {}, overrides: [], flags, workingDir: process.cwd() };
     const { config, warnings } = loadConfig(sources);

@@ -1,18 +1,18 @@
 import { claimRestore, earlierBackupsOf, findBackup, planRestore, restoreCluster, timeText } from "@chronik/backup";
 import { parseStoreUrl, type StoreLocation, withStore } from "@chronik/backup/node";
-import { parseTime } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
 import { realPrefixOf } from "../data-dir/real-path.ts";
+import { WITHOUT_EXPIRATION } from "./configs.ts";
 import { formatValue, invalid } from "./controls/control-error.ts";
 import { expectOptions } from "./controls/known-options.ts";
 import type { ConfigValues } from "./member.ts";
-import { warnOnce } from "./start-options.ts";
+import { timeOf, warnOnce } from "./start-options.ts";
 import type { StorageLocation } from "./storage.ts";
 import type { BackupSource } from "./types.ts";
 
-/** A short retention would empty the restored topics during the test, and the ACLs would lock the test out. */
-export const WITHOUT_EXPIRATION: ConfigValues = {
-  "log.retention.check.interval.ms": 2 ** 31 - 1,
+/** The defaults of a restored node. The original's ACLs would lock the test out. */
+export const FOR_RESTORED_NODE: ConfigValues = {
+  ...WITHOUT_EXPIRATION,
   "authorizer.class.name": "",
   "chronik.allow.anonymous": true,
 };
@@ -36,7 +36,9 @@ export async function restoreFrom(
   { machine, dataDir }: StorageLocation,
 ): Promise<void> {
   // The general message would repeat the URL, which may contain a secret.
-  if (typeof from === "string" || from instanceof URL) throw invalid("from takes an object, as in from: { url }");
+  if (typeof from === "string" || from instanceof URL)
+    throw invalid("from takes an object, as in from: { url } or from: { brokers, topics }");
+  if (from?.url === undefined) throw invalid("from needs either the url of a backup, or the brokers of a cluster");
   expectOptions("from", from);
   const { url, at, topics } = from;
   const location = parseStoreUrl(typeof url === "string" || url instanceof URL ? String(url) : "");
@@ -45,7 +47,7 @@ export async function restoreFrom(
   if (topics !== undefined && !(Array.isArray(topics) && topics.every((topic) => typeof topic === "string"))) {
     throw invalid(`from.topics must be an array of topic names, not ${formatValue(topics)}`);
   }
-  const atMs = at === undefined ? undefined : timeOf(at);
+  const atMs = at === undefined ? undefined : timeOf("from.at", at);
   const directory = await machine.openDirectory({ path: dataDir, nodeId: 1, clusterId: null });
   try {
     await withStore(location, async (store, run) => {
@@ -93,13 +95,4 @@ function expectSeparate(source: StoreLocation, configs: ConfigValues): void {
  */
 function prefixOf(location: StoreLocation): string {
   return location.kind === "s3" ? `s3://${location.bucket}/${location.prefix}` : realPrefixOf(location.path);
-}
-
-function timeOf(at: NonNullable<BackupSource["at"]>): number {
-  const parsed = typeof at === "string" ? parseTime(at) : null;
-  if (parsed?.ok === false) throw invalid(`from.at is ${formatValue(at)}: ${parsed.problem}`);
-  // A test runner's `Date` may come from another realm.
-  const timeMs = parsed?.value ?? (typeof at === "number" ? at : (at as Date | null)?.getTime?.());
-  if (timeMs !== undefined && !Number.isNaN(new Date(timeMs).getTime())) return timeMs;
-  throw invalid(`from.at must be a Date, milliseconds since the epoch or an ISO 8601 time, not ${formatValue(at)}`);
 }

@@ -5,22 +5,25 @@ import type { Machine } from "../node/machine.ts";
 import { RAFT_LISTENER } from "../node/peer-network.ts";
 import { removeAbsentMembers } from "./absent-members.ts";
 import { ClusterNetwork, virtualAddressOf } from "./cluster-network.ts";
-import { HOST, memberConfigs, nodeConfigs, withOverrides } from "./configs.ts";
-import { formatValue } from "./controls/control-error.ts";
+import { HOST, memberConfigs, nodeConfigs, WITHOUT_EXPIRATION, withOverrides } from "./configs.ts";
+import { formatValue, invalid } from "./controls/control-error.ts";
 import type { Controls } from "./controls/controls.ts";
 import { serveControls } from "./controls/http/control-server.ts";
 import { Testbed } from "./controls/testbed.ts";
+import { copyFrom } from "./copy/copy-from.ts";
+import { isClusterSource, MIRROR_FILE, MIRROR_SERVERS, resolveCopyOptions } from "./copy/copy-options.ts";
+import { SourceLink } from "./copy/source-link.ts";
 import { Forks, withLifetime } from "./forks.ts";
 import { type ConfigValues, Member } from "./member.ts";
 import { openStorage } from "./open-storage.ts";
 import { RestartableNode } from "./restartable-node.ts";
-import { restoreFrom, WITHOUT_EXPIRATION } from "./restore-from.ts";
+import { FOR_RESTORED_NODE, restoreFrom } from "./restore-from.ts";
 import { EmbeddedCluster, EmbeddedNode, type RunningParts } from "./running.ts";
 import { resolveSecurity, securityConfigs, storeScramUser } from "./security.ts";
 import { silentLogger } from "./silent-logger.ts";
 import { expectStartOptions, warnOnce } from "./start-options.ts";
 import type { Storage } from "./storage.ts";
-import type { ClusterOptions, KafkaOptions, NodeOptions, RunningCluster, RunningNode } from "./types.ts";
+import type { ClusterOptions, ClusterSource, KafkaOptions, NodeOptions, RunningCluster, RunningNode } from "./types.ts";
 import { untilAllKnow } from "./until-replicated.ts";
 
 const NODES_DEFAULT = 3;
@@ -28,7 +31,7 @@ const NODES_DEFAULT = 3;
 /**
  * Starts a single Kafka node in this process. Resolves when it serves clients.
  *
- * @throws Error if an option or setting is invalid, or the port or data directory is in use.
+ * @throws Error if an option or setting is invalid, the port or data directory is in use, or `from` cannot be read.
  * @example
  * ```ts
  * await using kafka = await startNode({ memory: true, topics: ["orders"] });
@@ -39,9 +42,10 @@ export async function startNode(options: NodeOptions = {}): Promise<RunningNode>
   expectStartOptions("startNode()", options);
   const { from } = options;
   if (from === undefined) return launch(options, (environment) => runNode(options, environment));
+  if (isClusterSource(from)) return launch(options, withCopy(from, options, runNode));
   return launch(options, async (environment) => {
     await restoreFrom(from, options.configs ?? {}, environment.storage.locationOf(1));
-    const node = await runNode({ ...options, configs: { ...WITHOUT_EXPIRATION, ...options.configs } }, environment);
+    const node = await runNode({ ...options, configs: { ...FOR_RESTORED_NODE, ...options.configs } }, environment);
     await removeAbsentMembers(environment.testbed);
     return node;
   });
@@ -50,7 +54,8 @@ export async function startNode(options: NodeOptions = {}): Promise<RunningNode>
 /**
  * Starts a cluster of Kafka nodes in this process. Resolves when all of them serve clients.
  *
- * @throws Error if an option or setting is invalid, or a node cannot start. The other nodes are then closed.
+ * @throws Error if an option or setting is invalid, a node cannot start, or `from` cannot be read. All nodes are then
+ * closed.
  * @example
  * ```ts
  * await using cluster = await startCluster({ nodes: 3, topics: ["orders"] });
@@ -59,11 +64,15 @@ export async function startNode(options: NodeOptions = {}): Promise<RunningNode>
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<RunningCluster> {
   expectStartOptions("startCluster()", options);
-  const { nodes: count = NODES_DEFAULT } = options;
+  const { nodes: count = NODES_DEFAULT, from } = options;
   if (!Number.isInteger(count) || count < 1)
     throw new ServerError("INVALID_CONFIGURATION", `nodes must be an integer of at least 1, not ${formatValue(count)}`);
   const nodeIds = Array.from({ length: count }, (_, at) => at + 1);
-  return launch(options, (environment) => runCluster(nodeIds, options, environment), nodeIds);
+  if (from === undefined) return launch(options, (environment) => runCluster(nodeIds, options, environment), nodeIds);
+  if (!isClusterSource(from))
+    throw invalid("startCluster() takes from: { brokers, topics }; to start from a backup, use startNode()");
+  const run = withCopy(from, options, (own, environment) => runCluster(nodeIds, own, environment));
+  return launch(options, run, nodeIds);
 }
 
 /** The resources on which nodes are started. */
@@ -72,6 +81,28 @@ interface Environment {
   /** Owns everything that is started. */
   readonly lifetime: AsyncDisposableStack;
   readonly testbed: Testbed;
+  /** Set for the nodes that copy a cluster, and never for their forks. */
+  readonly sourceLink?: SourceLink;
+}
+
+/** Returns a function that runs the nodes, and fills them from a running cluster. */
+function withCopy<Options extends KafkaOptions, Kafka>(
+  from: ClusterSource,
+  options: Options,
+  run: (options: Options, environment: Environment) => Promise<Kafka>,
+): (environment: Environment) => Promise<Kafka> {
+  const sourceLink = new SourceLink(resolveCopyOptions(from, options.configs));
+  const configs = { ...WITHOUT_EXPIRATION, ...options.configs };
+  const { logger } = options;
+  return async (environment) => {
+    try {
+      const kafka = await run({ ...options, configs }, { ...environment, sourceLink });
+      await copyFrom(environment.testbed, sourceLink, logger ? (message) => logger.warn(message) : warnOnce);
+      return kafka;
+    } finally {
+      sourceLink.close();
+    }
+  };
 }
 
 /** Opens the storage, runs nodes on it and creates the topics. */
@@ -129,9 +160,14 @@ async function runCluster(
   return new EmbeddedCluster(nodes, await finishStartup(environment, members, options, runFork));
 }
 
-/** A fork has the identity of its original, so it must not write to the same backup. */
+/** A fork has the identity of its original, so it must not write to the same backup or follow the same source. */
 function forFork<Options extends KafkaOptions>(options: Options): Options {
-  const { "remote.storage.url": _url, ...configs } = options.configs ?? {};
+  const {
+    "remote.storage.url": _url,
+    [MIRROR_SERVERS]: _servers,
+    [MIRROR_FILE]: _file,
+    ...configs
+  } = options.configs ?? {};
   return { ...options, configs };
 }
 
@@ -163,7 +199,7 @@ interface CreatedMember {
 }
 
 function createMember(
-  { testbed }: Environment,
+  { testbed, sourceLink }: Environment,
   configs: ConfigValues,
   how: { readonly options: KafkaOptions; readonly machine: Machine; readonly raftPort?: HeldPort },
 ): CreatedMember {
@@ -175,7 +211,8 @@ function createMember(
     ...(testbed.security && securityConfigs(testbed.security)),
     ...(options.schemaRegistry && { "chronik.schema.registry.listener": 0 }),
   };
-  const member = new Member({ configs: withOverrides(defaults, options.configs), logger, warn, machine, testbed });
+  const own = withOverrides(defaults, options.configs);
+  const member = new Member({ configs: own, logger, warn, machine, testbed, sourceLink });
   const node = new RestartableNode({ nodeId: Number(configs["node.id"]), member, testbed, raftPort });
   return { member, node };
 }

@@ -34,7 +34,7 @@ export interface KafkaOptions {
   readonly logger?: KafkaLogger;
   /**
    * Topics to create at startup: `["orders", { name: "payments", partitions: 3 }]`. A topic that already exists in the
-   * data directory or the restored backup is left unchanged.
+   * data directory or in `from` is left unchanged.
    */
   readonly topics?: readonly (string | TopicOptions)[];
   /**
@@ -244,8 +244,40 @@ export interface NodeOptions extends KafkaOptions, StorageOptions {
    * directory that is deleted on close.
    */
   readonly dataDir?: string;
-  /** Start with the contents of a backup, which is only read. Cannot be combined with `dataDir`. Default: empty. */
-  readonly from?: BackupSource;
+  /**
+   * Start with the contents of a backup, or with a copy of some topics of a running cluster. Either is only read.
+   * Cannot be combined with `dataDir`. Default: empty.
+   */
+  readonly from?: BackupSource | ClusterSource;
+}
+
+/**
+ * Topics of a running Kafka or Chronik cluster. They are copied once, with their committed records at the original
+ * offsets, their settings and the offsets of their consumer groups. With `schemaRegistry`, the schemas are copied too.
+ * The copies are ordinary, writable topics. Retention is off, so that old records stay.
+ *
+ * @example
+ * ```ts
+ * await using kafka = await startNode({ from: { brokers: "staging:9092", topics: ["orders"], since: "1h" } });
+ * ```
+ */
+export interface ClusterSource {
+  /** Bootstrap servers as `host:port`, in an array or separated by commas. */
+  readonly brokers: readonly string[] | string;
+  /** The names of the topics, in which `*` matches any text. Each must match a topic. */
+  readonly topics: readonly string[];
+  /**
+   * Start each partition at its first record from this time on: an age such as `"1h"` or `"2d"`, a `Date`, milliseconds
+   * since the epoch or ISO 8601. Compacted topics are always copied whole. Default: all records.
+   */
+  readonly since?: Date | number | string;
+  /** The path of a Kafka client properties file with the TLS and SASL settings. Default: plaintext. */
+  readonly commandConfig?: string;
+  /**
+   * The start fails once the records exceed this size, as they are stored at the source. Each node of a cluster keeps
+   * all of them. Default: 256 MiB.
+   */
+  readonly maxBytes?: number;
 }
 
 /** A restore point of a cluster's continuous backup. Retention is off, so that old records stay. */
@@ -265,6 +297,8 @@ export interface BackupSource {
 export interface ClusterOptions extends KafkaOptions, StorageOptions {
   /** Number of nodes. Default: 3. */
   readonly nodes?: number;
+  /** Start with a copy of some topics of a running cluster. Cannot be combined with `dataDir`. Default: empty. */
+  readonly from?: ClusterSource;
   /**
    * A directory with one subdirectory per node, which is kept after close. Cannot be combined with `memory`. Default: a
    * temporary directory that is deleted on close.
@@ -608,6 +642,8 @@ export interface RunningNode extends RunningKafka, KafkaNode {
   /**
    * Starts an independent copy of this node on a new port, with all its topics, records, groups and committed offsets.
    * Use it to prepare data once and give each test its own copy. It cannot read records that are only in remote storage.
+   *
+   * A fork does not inherit the source of a mirror. Its mirror topics are read-only until they are promoted with force.
    *
    * Close each fork separately. Its data is deleted on close, even if the original has a `dataDir`.
    *

@@ -1,6 +1,7 @@
 import type {
   BackupSource,
   ClusterOptions,
+  ClusterSource,
   ConnectOptions,
   DecodeOptions,
   KafkaControls,
@@ -24,9 +25,11 @@ const START = {
   security: true,
   httpControls: true,
   schemaRegistry: true,
+  from: true,
 } as const;
-const NODE: Names<NodeOptions> = { ...START, port: true, from: true };
+const NODE: Names<NodeOptions> = { ...START, port: true };
 const FROM: Names<BackupSource> = { url: true, at: true, topics: true };
+const COPY: Names<ClusterSource> = { brokers: true, topics: true, since: true, commandConfig: true, maxBytes: true };
 const CLUSTER: Names<ClusterOptions> = { ...START, nodes: true };
 const TOPIC: Names<TopicOptions> = {
   name: true,
@@ -55,6 +58,7 @@ const OPTIONS = {
   "startCluster()": CLUSTER,
   "connect()": CONNECT,
   from: FROM,
+  "from with brokers": COPY,
   security: SECURITY,
   "a topic": TOPIC,
   "a record": RECORD,
