@@ -212,7 +212,7 @@ export class PartitionCopy {
     this.#uncommitted++;
     const committed = () => {
       this.#uncommitted--;
-      if (partition.leadingEpoch === this.leaderEpoch) this.#reachMilestone();
+      if (partition.leadingEpoch === this.leaderEpoch) this.#advance();
     };
     partition.watch(partition.replica.logEndOffset, Number.POSITIVE_INFINITY, { durable: onDurable, committed });
   }
