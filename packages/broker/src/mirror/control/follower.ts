@@ -10,7 +10,8 @@ import { findLaggard, publishOffsets, type Snapshot, takeSnapshot, withinEnds } 
 
 /** The pause between two rounds is ten times the time that the source took to respond, within these limits. */
 const PAUSE_MS = { min: 2000, max: 30_000, factor: 10 };
-const CHECK_MS = 200;
+/** The first wait for the records of a snapshot. It doubles, so a small copy is complete soon and a large one costs little. */
+const CHECK_MS = 25;
 /** All offsets are sent again this often, because they may have been deleted here, or may have expired. */
 const REPUBLISH_MS = 60_000;
 /** The pause between two reads of a schema registry, each of which takes two requests per subject. */
