@@ -220,3 +220,10 @@ describe("with ACLs at the source", () => {
     await expect(copy(source)).rejects.toThrow("SASL_PLAINTEXT in the file of from.commandConfig");
   });
 });
+
+test("the mirror lists the source's users with an empty list, because Kafka never responds if it denies null", async () => {
+  await using source = await startSource();
+  await using _ = await copy(source);
+  const requests = source.requests({ api: "DescribeUserScramCredentials" });
+  expect(requests.map(({ body }) => body)).toEqual([{ users: [] }]);
+});

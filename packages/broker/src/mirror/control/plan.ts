@@ -104,7 +104,8 @@ export function* findOmissions(
     const remedy = "to copy them from a registry, set schema.registry.url in the file of chronik.mirror.command.config";
     notes.push(`no schemas are copied, because the source shows no topic ${SCHEMAS_TOPIC}; ${remedy}`);
   }
-  const users = yield* attempt(client.request(null, describeUserScramCredentials, { users: null }));
+  // An empty list means all users. So does null, but Kafka then sends no response if it denies the request.
+  const users = yield* attempt(client.request(null, describeUserScramCredentials, { users: [] }));
   if (users instanceof MirrorError || users.errorCode !== errorCodes.NONE) {
     notes.push(`users are not copied, and the source does not list them; ${IMPORT}`);
   } else {
