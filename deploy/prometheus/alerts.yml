@@ -177,6 +177,29 @@ groups:
           severity: warning
         annotations:
           summary: "The backup is older than remote.backup.max.age.ms; run chronik status"
+      - alert: ChronikMirrorFallsBehind
+        # An unknown lag is +Inf. The age of the offsets also covers partitions for which no node reports a lag.
+        expr: >-
+          max by (job) (chronik_mirror_lag_seconds) > 60
+          or max by (job) (chronik_mirror_group_offsets_age_seconds) > 180
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mirror in {{ $labels.job }} is behind its source; run chronik mirror status"
+      - alert: ChronikMirrorIncomplete
+        expr: sum by (job, kind) (chronik_health_problems{kind=~"stoppedMirror|failingMirror|incompleteMirror"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mirror in {{ $labels.job }} does not copy everything ({{ $labels.kind }}); run chronik mirror status"
+      - alert: ChronikMirrorLateWrites
+        expr: max by (job) (chronik_mirror_late_write_topics) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "Promoted topics of {{ $labels.job }} that lack records of their source: {{ $value }}; run chronik mirror status"
       - alert: ChronikProducersFail
         expr: >-
           sum by (job, instance) (rate(kafka_network_requestmetrics_errors_total{request="Produce",error!="NONE"}[5m]))

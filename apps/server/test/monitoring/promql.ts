@@ -16,7 +16,7 @@ export function metricsIn(expression: string): readonly NamedMetric[] {
     // Durations, numbers and the names of functions.
     .replace(/\[[^\]]*\]/g, " ")
     .replace(/[a-z_]+ *\(/g, "(")
-    .replace(/\b\d[\w.]*/g, " ");
+    .replace(/\b(?:\d[\w.]*|Inf\b)/g, " ");
   return Array.from(bare.matchAll(METRIC), ([, name = "", selectors = ""]) => {
     return { name, labels: Array.from(selectors.matchAll(/(\w+) *(?:=~|!~|!=|=) *"/g), ([, label = ""]) => label) };
   });

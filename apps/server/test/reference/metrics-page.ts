@@ -12,6 +12,7 @@ const SECTIONS: Readonly<Record<string, RegExp>> = {
   "Metadata quorum": /^kafka_server_raft_/,
   Storage: /^kafka_log_|^chronik_(disk|journal|scrubber|fsync)_/,
   "Backup and tiered storage": /^chronik_(backup|tiered)_/,
+  Mirrors: /^chronik_mirror_/,
   "Schema registry": /^chronik_schema_/,
   Process: /^(nodejs|process)_|^chronik_event_loop_|avgidle_percent$/,
 };

@@ -2,3 +2,4 @@
 
 export type { MirrorSource } from "./ports.ts";
 export { type MirrorSubsystem, mirrorSubsystem } from "./subsystem.ts";
+export { type MirrorSummary, summarizeMirror } from "./summary.ts";

@@ -84,7 +84,10 @@ export function mirrorSubsystem(
         serve(stopMirror, (each) => each.stop()),
         serve(importUsers, (_each, request) => addUsers(services, request)),
       ),
-    onMetadata({ before, after }) {
+    onMetadata({ before, after, delta }) {
+      for (const { name } of delta.topicsDeleted) copier.forget(name);
+      // A promotion counts as a change of the configuration.
+      for (const { name, mirror } of delta.configsChanged) if (mirror === undefined) copier.forget(name);
       if (before.mirror !== after.mirror) update();
     },
     *findings() {

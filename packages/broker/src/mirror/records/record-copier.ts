@@ -26,7 +26,7 @@ export interface SkippedRange {
 
 /** Copies the records of the mirror partitions that this node leads. */
 export class RecordCopier {
-  /** By topic name, since the node started. */
+  /** By the name of a mirror topic, since the node started. */
   readonly copiedBytes: Map<string, number> = new Map();
   /** The last range of each topic. */
   readonly skipped: Map<string, SkippedRange> = new Map();
@@ -69,6 +69,12 @@ export class RecordCopier {
       this.#copies.add(new PartitionCopy(partition, this.#host, startsLate));
     }
     return [...this.#copies];
+  }
+
+  /** Discards the counts of a topic that was deleted or promoted. */
+  forget(topic: string): void {
+    this.copiedBytes.delete(topic);
+    this.skipped.delete(topic);
   }
 
   /** Copies until the scope is closed. */

@@ -3,6 +3,7 @@ import type { BrokerOptions } from "../../config/index.ts";
 import { EMPTY_IMAGE } from "../../metadata/index.ts";
 import type { Metric, MetricSource } from "../../metrics/index.ts";
 import { RequestMeter } from "../../metrics/index.ts";
+import { type MirrorSummary, summarizeMirror } from "../../mirror/index.ts";
 import { volumeOf } from "../../partitions/index.ts";
 import type { PeerHandler } from "../../peers/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
@@ -16,6 +17,7 @@ import { deliveryCountsHandler, type GroupDeliveryCounts, requestDeliveryCounts 
 import { type GroupSource, groupMetrics } from "./group-metrics.ts";
 import { HealthMetrics } from "./health-metrics.ts";
 import { highWatermarksHandler, type LogOffsets } from "./high-watermark-requests.ts";
+import { mirrorMetrics } from "./mirror-metrics.ts";
 import { raftMetrics } from "./raft-metrics.ts";
 import { type OtherNodes, RemotePartitions } from "./remote-partitions.ts";
 import { replicaMetrics } from "./replica-metrics.ts";
@@ -48,6 +50,7 @@ export class NodeMetrics implements MetricSource {
   readonly #shareDeliveries = new ShareDeliveryTally();
   readonly #health = new HealthMetrics(() => this.#options.opened()?.health.checks);
   #replicas: ReplicaTally | undefined;
+  #mirror: MirrorSummary | undefined;
   /** Null if another node is the controller. */
   #cluster: ClusterTally | null | undefined;
 
@@ -83,6 +86,7 @@ export class NodeMetrics implements MetricSource {
         }),
         deadLetterMetric(groups),
         ...scheduleMetrics(() => opened()?.schedule.scheduler.summaries() ?? []),
+        ...mirrorMetrics(() => this.#mirror),
       ].map((metric) => this.#omitWhileOutdated(metric)),
       ...raftMetrics(() => opened()?.log.loop.status()),
       ...storageMetrics({
@@ -133,6 +137,7 @@ export class NodeMetrics implements MetricSource {
     yield* replicas.read(opened.services.replicas.all());
     this.#replicas = replicas;
     yield* this.#shareDeliveries.read(opened.share.delivery.partitions());
+    this.#mirror = summarizeMirror(opened.mirror, opened.services.image(), opened.services.ports.clock.nowMs());
     const isController = opened.log.loop.basicStatus().role === "leader";
     yield* this.#health.read(opened.health.checks, isController);
     if (!isController) {
@@ -145,8 +150,9 @@ export class NodeMetrics implements MetricSource {
   }
 
   /**
-   * Omits the gauges of groups and queues while this node may have been replaced as their leader without knowing it,
-   * because a sum over the nodes would count them twice. Counters and gauges without labels describe only this node.
+   * Omits the gauges of groups, queues and mirror topics while this node may have been replaced as their leader without
+   * knowing it, because a sum over the nodes would count them twice. Counters and gauges without labels describe only
+   * this node.
    */
   #omitWhileOutdated(metric: Metric): Metric {
     if (metric.type !== "gauge" || metric.labels === undefined) return metric;
