@@ -86,6 +86,39 @@ export interface Overview {
     /** Online nodes that did not report their throughput, and are therefore not included. */
     readonly missingNodes: readonly number[];
   };
+  /** Present if the cluster has a {@link Mirror}. */
+  readonly hasMirror?: true;
+}
+
+/**
+ * `GET /api/mirror?search=&offset=&limit=`: the mirror with up to 100 of its topics, or null if the cluster has none.
+ * It covers the topics that the viewer may describe. A lag or an age is null if it is unknown.
+ */
+export interface Mirror {
+  readonly state: "following" | "stopped" | "promoted";
+  readonly sourceClusterId: string;
+  /** The greatest lag of a read-only topic. */
+  readonly lagMs: number | null;
+  /** How long ago the source had the group offsets that are here. Absent if the mirror skips groups. */
+  readonly offsetsAgeMs?: number | null;
+  /** Number of topics in each state that has any, regardless of `search`. */
+  readonly counts: readonly { readonly state: MirrorTopic["state"]; readonly count: number }[];
+  readonly problemCount: number;
+  /** The first 20 things that should be copied and are not. */
+  readonly problems: readonly string[];
+  /** Number of matching topics. */
+  readonly total: number;
+  /** Those that need attention first, and then by name. */
+  readonly topics: readonly MirrorTopic[];
+}
+
+export interface MirrorTopic {
+  readonly name: string;
+  /** A topic with `lateWrites` was promoted, and its source has records that it lacks. */
+  readonly state: "lateWrites" | "stopped" | "failing" | "following" | "promoted";
+  readonly reason: string | null;
+  /** Absent once the topic is promoted. `offsets` counts what the source had at the last contact and this cluster lacks. */
+  readonly lag?: { readonly ms: number | null; readonly offsets: number | null };
 }
 
 /** `GET /api/freshness`: the state of the node that serves the console. It needs no permission. */
@@ -128,6 +161,8 @@ export interface TopicList {
     readonly replicationFactor: number;
     readonly underReplicated: number;
     readonly offline: number;
+    /** Present for a mirror topic. */
+    readonly isReadOnly?: true;
   }[];
 }
 
@@ -172,6 +207,8 @@ export interface TopicDetails {
   readonly configs: readonly ConfigEntry[];
   /** Set if the viewer may describe the topic but not its configuration. */
   readonly configsDenied: string | null;
+  /** Present for a mirror topic, which is read-only. Only its source can change the `copiedConfigs`. */
+  readonly mirror?: { readonly copiedConfigs: readonly string[] };
 }
 
 /** `GET /api/configs/broker/<id>` returns an array of these. */

@@ -36,8 +36,9 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import type { RecordList } from "../src/api.ts";
 import { openBrowser } from "./browser.ts";
-import { inspect, WIDE } from "./inspect.ts";
-import { CONSOLE_TOKEN, passwordOf, SecuredNode } from "./secured-node.ts";
+import { inspect } from "./inspect.ts";
+import { passwordOf, SecuredNode } from "./secured-node.ts";
+import { button, signIn, visitAs } from "./sign-in.ts";
 import { heading, TIMEOUT_MS } from "./visit.ts";
 
 let browser: Browser;
@@ -613,7 +614,7 @@ test("a read-only console shows no actions, and rejects those of a page that was
   await node.start("--override", "chronik.console.mode=read-only");
   // The restart ended the session. Signing in on another tab renews it without reloading the first.
   const page = await stale.context().newPage();
-  await signIn(page, "root", "#/topics");
+  await signIn(page, "root", `${node.url}#/topics`);
   await stale.unrouteAll({ behavior: "wait" });
   await confirm(dialog);
   await dialog.getByText("This console is read-only").waitFor();
@@ -704,32 +705,8 @@ async function retentionOf(name: string) {
 }
 
 /** Opens the console in a new browser session. */
-async function visit(user: string, address: string): Promise<Page> {
-  const context = await browser.newContext({ viewport: WIDE });
-  context.setDefaultTimeout(TIMEOUT_MS);
-  const errors: string[] = [];
-  context.on("weberror", (failure) => errors.push(failure.error().message));
-  onTestFinished(async () => {
-    await context.close();
-    expect(errors, "errors in the page").toEqual([]);
-  });
-  const page = await context.newPage();
-  await signIn(page, user, address);
-  return page;
-}
-
-async function signIn(page: Page, user: string, address: string): Promise<void> {
-  await page.goto(node.url + address);
-  await page.getByLabel("Token").fill(CONSOLE_TOKEN);
-  await page.keyboard.press("Enter");
-  await page.getByLabel("Name").fill(user);
-  await page.getByLabel("Password").fill(passwordOf(user));
-  await page.keyboard.press("Enter");
-  await button(page, "Sign out").waitFor();
-}
-
-function button(page: Page, name: string): Locator {
-  return page.getByRole("button", { name, exact: true });
+function visit(user: string, address: string): Promise<Page> {
+  return visitAs(browser, user, node.url + address);
 }
 
 async function open(page: Page, action: string): Promise<Locator> {

@@ -18,23 +18,32 @@ export const passwordOf = (user: string): string => `${user}-secret`;
 export class SecuredNode {
   readonly #directory = mkdtempSync(join(tmpdir(), "console-browser-"));
   readonly #ports: Readonly<Record<"client" | "raft" | "admin" | "registry", number>>;
+  readonly #clusterId: string;
   readonly #clients: Cluster[] = [];
   #process: ChildProcess | undefined;
 
-  private constructor([client, raft, admin, registry]: readonly number[]) {
+  private constructor([client, raft, admin, registry]: readonly number[], clusterId: string) {
+    this.#clusterId = clusterId;
     this.#ports = { client: client!, raft: raft!, admin: admin!, registry: registry! };
   }
 
-  static async create(): Promise<SecuredNode> {
+  static async create(clusterId = "test"): Promise<SecuredNode> {
     const servers = [0, 1, 2, 3].map(() => createServer().listen(0, HOST));
     await Promise.all(servers.map((server) => once(server, "listening")));
-    const node = new SecuredNode(servers.map((server) => (server.address() as AddressInfo).port));
+    const node = new SecuredNode(
+      servers.map((server) => (server.address() as AddressInfo).port),
+      clusterId,
+    );
     await Promise.all(servers.map((server) => once(server.close(), "close")));
     return node;
   }
 
   get url(): string {
     return `http://${HOST}:${this.#ports.admin}/`;
+  }
+
+  get clientAddress(): string {
+    return `${HOST}:${this.#ports.client}`;
   }
 
   get raftAddress(): string {
@@ -49,7 +58,7 @@ export class SecuredNode {
   /** Resolves when the node is ready. */
   async start(...flags: readonly string[]): Promise<void> {
     const settings = [
-      `listeners=SASL_PLAINTEXT://${HOST}:${this.#ports.client},CONTROLLER://${this.raftAddress}`,
+      `listeners=SASL_PLAINTEXT://${this.clientAddress},CONTROLLER://${this.raftAddress}`,
       "sasl.enabled.mechanisms=SCRAM-SHA-256",
       `chronik.bootstrap.users=SCRAM-SHA-256=[name=root,password=${passwordOf("root")}]`,
       "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -62,7 +71,17 @@ export class SecuredNode {
       "offsets.topic.num.partitions=1",
       "share.coordinator.state.topic.num.partitions=1",
     ].flatMap((setting) => ["--override", setting]);
-    const args = ["start", "--data", this.#directory, "--cluster-id", "test", "--print", "json", ...settings, ...flags];
+    const args = [
+      "start",
+      "--data",
+      this.#directory,
+      "--cluster-id",
+      this.#clusterId,
+      "--print",
+      "json",
+      ...settings,
+      ...flags,
+    ];
     const child = spawn(process.execPath, [CHRONIK, ...args], { stdio: ["ignore", "pipe", "pipe"] });
     this.#process = child;
     let log = "";

@@ -90,6 +90,7 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       fullNodes: broker()?.fullNodes ?? [],
       stalledNodes: broker()?.stalledNodes ?? [],
       minInsyncReplicas: config.broker.topicDefaults?.minInsyncReplicas ?? 1,
+      readOnlyTopics: broker()?.readOnlyTopics ?? null,
     }),
   };
 }

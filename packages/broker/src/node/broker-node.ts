@@ -21,7 +21,7 @@ import {
   NO_NODE,
   PREVIOUS_RELEASE,
 } from "../metadata/index.ts";
-import type { MirrorSource } from "../mirror/index.ts";
+import { type MirrorSource, type ReadOnlyTopics, readOnlyTopics } from "../mirror/index.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent, PeerRefusalEvent } from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
@@ -509,6 +509,15 @@ export class BrokerNode {
   get stalledNodes(): readonly number[] {
     const nodes = this.#opened?.log.metadata.image.nodes.values() ?? [];
     return [...nodes].filter(({ diskStalled }) => diskStalled).map(({ nodeId }) => nodeId);
+  }
+
+  /**
+   * Null if the cluster has no mirror.
+   *
+   * @internal
+   */
+  get readOnlyTopics(): ReadOnlyTopics | null {
+    return this.#opened && readOnlyTopics(this.#opened.log.metadata.image);
   }
 
   #onLeadership(leadership: Leadership): void {

@@ -7,6 +7,7 @@ import { QueuesView } from "./queues/queues-view.tsx";
 import { ClusterView } from "./views/cluster.tsx";
 import { GroupView } from "./views/group.tsx";
 import { GroupsView } from "./views/groups.tsx";
+import { MirrorView } from "./views/mirror.tsx";
 import { SettingsView } from "./views/settings.tsx";
 import { SubjectView } from "./views/subject.tsx";
 import { SubjectsView } from "./views/subjects.tsx";
@@ -23,6 +24,7 @@ export interface View {
 /** Routes an address to its view. */
 export function viewOf({ path, query }: Address): View {
   const [section, name, part] = path;
+  if (section === "cluster" && name === "mirror") return { title: "Mirror", content: <MirrorView query={query} /> };
   if (section === undefined || section === "cluster") return { title: "Cluster", content: <ClusterView /> };
   if (section === "topics") {
     if (name === undefined) return { title: "Topics", content: <TopicsView query={query} /> };

@@ -55,16 +55,19 @@ export function CreateTopic() {
 
 export function TopicActions({ topic }: { topic: TopicDetails }) {
   const path = `topics/${encodeURIComponent(topic.name)}`;
+  const configs = topic.configs.filter(({ name }) => !topic.mirror?.copiedConfigs.includes(name));
   return (
     <div class="actions">
-      {topic.configs.length > 0 && (
+      {configs.length > 0 && (
         <Action label="Configure">
-          <ConfigureDialog topic={topic} path={path} />
+          <ConfigureDialog topic={{ ...topic, configs }} path={path} />
         </Action>
       )}
+      {topic.mirror === undefined && (
       <Action label="Empty">
         <EmptyDialog topic={topic} path={path} />
       </Action>
+      )}
       <Action label="Delete">
         <DeleteDialog topic={topic} path={path} />
       </Action>
@@ -99,7 +102,7 @@ function EmptyDialog({ topic: { name, topicId, partitionCount }, path }: { topic
   );
 }
 
-function DeleteDialog({ topic: { name, topicId, partitionCount }, path }: { topic: TopicDetails; path: string }) {
+function DeleteDialog({ topic: { name, topicId, partitionCount, mirror }, path }: { topic: TopicDetails; path: string }) {
   const [query] = useState({ topicId });
   const loss = useJobLoss(`${path}/delete-preview`);
   const run = async () => {
@@ -112,7 +115,8 @@ function DeleteDialog({ topic: { name, topicId, partitionCount }, path }: { topi
       subject={name}
       consequence={
         `This permanently deletes the topic with its ${counted(partitionCount, "partition")}, all of its records, its ` +
-        "settings and the offsets that groups have committed for it. A running client may create it again automatically."
+        "settings and the offsets that groups have committed for it. " +
+        (mirror ? "If the source has it, a running mirror copies it again." : "A running client may create it again automatically.")
       }
       confirmLabel="Delete topic"
       isDestructive

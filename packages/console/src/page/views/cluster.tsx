@@ -12,6 +12,7 @@ import { Findings } from "./cluster-findings.tsx";
 import { backupText, currentHealth, headlineOf, quorumText } from "./cluster-headline.ts";
 import { GroupLags } from "./cluster-lags.tsx";
 import { Throughput } from "./cluster-throughput.tsx";
+import { MirrorSection } from "./mirror-summary.tsx";
 
 const EVERY_MS = 2000;
 const TIMELINE_EVERY_MS = 5000;
@@ -37,6 +38,7 @@ export function ClusterView() {
         <div class="cluster">
           <Headline overview={data} health={health} />
           <Findings findings={live.data?.findings ?? []} />
+          {data.hasMirror && <MirrorSection />}
           <Throughput throughput={data.clusterThroughput} timeline={timeline} />
           {data.topicCount === data.internalTopicCount && (
             <Empty title="No topics yet" command="echo hello | chronik produce greetings">

@@ -18,10 +18,11 @@ import { unavailablePartitions, unreadableText } from "../records/unreadable.ts"
 interface Props {
   readonly topic: string;
   readonly partitionCount: number;
+  readonly isReadOnly: boolean;
   readonly query: Query;
 }
 
-export function RecordsView({ topic, partitionCount, query }: Props) {
+export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props) {
   const [isProducing, setIsProducing] = useState(false);
   const list = useRef<HTMLDivElement>(null);
   const position = startPositionOf(query);
@@ -65,7 +66,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
           <button type="button" aria-pressed={isLive && following.state !== "ended"} onClick={toggleFollowing}>
             Follow
           </button>
-          <ProduceButton onClick={() => setIsProducing(true)} />
+          {!isReadOnly && <ProduceButton onClick={() => setIsProducing(true)} />}
         </div>
       </div>
       <Filters query={query} change={change} />
@@ -98,6 +99,7 @@ export function RecordsView({ topic, partitionCount, query }: Props) {
             pages={pages}
             isEmpty={records.length === 0}
             topic={topic}
+            isReadOnly={isReadOnly}
             isFiltered={isFiltered(query)}
             linkToAborted={query.aborted === undefined ? linkTo(path, { ...query, aborted: "1" }) : null}
           />
@@ -191,12 +193,14 @@ function End({
   pages,
   isEmpty,
   topic,
+  isReadOnly,
   isFiltered,
   linkToAborted,
 }: {
   pages: Pages;
   isEmpty: boolean;
   topic: string;
+  isReadOnly: boolean;
   isFiltered: boolean;
   /** Null if aborted records are already shown. */
   linkToAborted: string | null;
@@ -225,5 +229,6 @@ function End({
       </Empty>
     );
   }
+  if (isReadOnly) return <Empty title="No records yet" />;
   return <Empty title="No records yet" command={`echo hello | chronik produce ${topic}`} />;
 }

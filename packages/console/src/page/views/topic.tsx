@@ -7,6 +7,7 @@ import { Empty, Loaded } from "../parts/notice.tsx";
 import { pageOffsetIn } from "../parts/pager.tsx";
 import { Tabs } from "../parts/tabs.tsx";
 import { Untrusted } from "../parts/text.tsx";
+import { MIRROR_PATH } from "./mirror-summary.tsx";
 import { Settings } from "./settings-table.tsx";
 import { PARTITIONS_PAGE, TopicPartitions } from "./topic-partitions.tsx";
 import { RecordsView } from "./topic-records.tsx";
@@ -35,6 +36,12 @@ export function TopicView({ name, part, query }: { name: string; part: string | 
         </p>
         {topic.data !== undefined && <TopicActions topic={topic.data} />}
       </div>
+      {topic.data?.mirror && (
+        <p class="limit-note muted">
+          <span class="tag">read-only</span>
+          This topic is a <a href={linkTo(MIRROR_PATH, { search: name })}>mirror</a> of a topic in another cluster. Until it is promoted, its records and its copied settings can be changed only there.
+        </p>
+      )}
       <Tabs
         label={`Views of ${name}`}
         tabs={TABS.map((tab) => ({
@@ -52,7 +59,7 @@ export function TopicView({ name, part, query }: { name: string; part: string | 
           ) : part === "settings" ? (
             <Settings entries={data.configs} query={query} path={["topics", name, "settings"]} />
           ) : (
-            <RecordsView topic={name} partitionCount={data.partitionCount} query={query} />
+            <RecordsView topic={name} partitionCount={data.partitionCount} isReadOnly={data.mirror !== undefined} query={query} />
           )
         }
       </Loaded>

@@ -21,9 +21,12 @@ const COLUMNS: readonly Column<Topic>[] = [
   {
     head: "Topic",
     cell: (topic) => (
-      <a href={linkTo(["topics", topic.name])} title={topic.name}>
-        <Untrusted text={topic.name} />
-      </a>
+      <>
+        {topic.isReadOnly && <span class="tag extra">read-only</span>}
+        <a href={linkTo(["topics", topic.name])} title={topic.name}>
+          <Untrusted text={topic.name} />
+        </a>
+      </>
     ),
   },
   { head: "State", cell: (topic) => <TopicState topic={topic} />, class: "w-topic-state" },

@@ -44,6 +44,7 @@ export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Prom
     },
     rates: facts.rates,
     clusterThroughput: facts.clusterThroughput,
+    ...(facts.readOnlyTopics && { hasMirror: true }),
   };
 }
 

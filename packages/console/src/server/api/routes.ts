@@ -5,6 +5,7 @@ import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readDeliveries, readGroup } from "./groups.ts";
 import { readFreshness, readHealth } from "./health.ts";
 import { downloadJob, downloadResult, readJob, readJobs, readOutcomes } from "./jobs.ts";
+import { readMirror } from "./mirror.ts";
 import { readOverview } from "./overview.ts";
 import { produceRecord } from "./produce.ts";
 import { listQueues, readDeadLetters, readQueueCounts, readSchedules } from "./queues.ts";
@@ -30,6 +31,7 @@ const ROUTES: readonly Route[] = [
   route("GET overview", readOverview),
   route("GET health", readHealth),
   route("GET freshness", readFreshness),
+  route("GET mirror", readMirror),
   route("GET topic-names", listTopicNames),
   route("GET topic-usage", readTopicUsage),
   route("GET topics", listTopics),

@@ -10,7 +10,10 @@ import { lookUpOffsets } from "./offsets.ts";
 const PARTITIONS_MAX = 1000;
 
 /** `GET topics/<name>` */
-export async function readTopic({ cluster, query }: ApiRequest, [name]: readonly string[]): Promise<TopicDetails> {
+export async function readTopic(
+  { cluster, facts, query }: ApiRequest,
+  [name]: readonly string[],
+): Promise<TopicDetails> {
   const page = pageIn(query, PARTITIONS_MAX);
   const { topicId, partitions } = await describeTopic(cluster, name!);
   const shown = paginate(partitions, page).map((each) => ({ ...each, topic: name!, partition: each.partitionIndex }));
@@ -20,6 +23,7 @@ export async function readTopic({ cluster, query }: ApiRequest, [name]: readonly
     readOffsetGaps(cluster, shown),
     configsUnlessDenied(cluster, name!),
   ]);
+  const copiedConfigs = facts.readOnlyTopics?.get(name!);
   return {
     name: name!,
     topicId: uuidToBase64(topicId),
@@ -38,6 +42,7 @@ export async function readTopic({ cluster, query }: ApiRequest, [name]: readonly
       };
     }),
     ...configs,
+    ...(copiedConfigs && { mirror: { copiedConfigs } }),
   };
 }
 

@@ -8,7 +8,7 @@ const TOPICS_MAX = 100;
 /** `GET topics` */
 export async function listTopics(request: ApiRequest): Promise<TopicList> {
   const { topics, ...counts } = await findTopicPage(request);
-  return { ...counts, topics: topics.map(summaryOf) };
+  return { ...counts, topics: topics.map((topic) => summaryOf(topic, request)) };
 }
 
 /** Returns the page of topics that the query selects. */
@@ -35,7 +35,10 @@ export async function listTopicNames({ cluster }: ApiRequest): Promise<string[]>
   );
 }
 
-function summaryOf({ name, isInternal, partitions }: DescribedTopic): TopicList["topics"][number] {
+function summaryOf(
+  { name, isInternal, partitions }: DescribedTopic,
+  { facts }: ApiRequest,
+): TopicList["topics"][number] {
   return {
     name: name!,
     isInternal,
@@ -43,5 +46,6 @@ function summaryOf({ name, isInternal, partitions }: DescribedTopic): TopicList[
     replicationFactor: partitions[0]?.replicaNodes.length ?? 0,
     underReplicated: partitions.filter(isUnderReplicated).length,
     offline: partitions.filter(isOffline).length,
+    ...(facts.readOnlyTopics?.has(name!) && { isReadOnly: true }),
   };
 }
