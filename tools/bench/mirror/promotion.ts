@@ -8,6 +8,7 @@ import {
   findPartitions,
   LATEST,
   readCommitted,
+  withRetries,
 } from "../../../packages/client/src/index.ts";
 import { runClientCommand } from "../../servers/chronik.ts";
 import { formatInteger } from "../shared/output.ts";
@@ -30,7 +31,7 @@ export async function measurePromotion(stage: Stage): Promise<void> {
   const partitions = (await Array.fromAsync(topics, (topic) => findPartitions(source, topic))).flat();
   const offsetsAt = (offset: number) => partitions.map((each) => ({ ...each, offset })).sort(comparePartitions);
   const commitAll = async (offset: number) => {
-    for (const group of GROUPS) await commitOffsets(source, { group, offsets: offsetsAt(offset) });
+    for (const group of GROUPS) await withRetries(() => commitOffsets(source, { group, offsets: offsetsAt(offset) }));
   };
   await commitAll(1);
 
