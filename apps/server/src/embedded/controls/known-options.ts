@@ -25,12 +25,11 @@ const START = {
   security: true,
   httpControls: true,
   schemaRegistry: true,
-  from: true,
 } as const;
-const NODE: Names<NodeOptions> = { ...START, port: true };
+const NODE: Names<NodeOptions> = { ...START, port: true, from: true };
 const FROM: Names<BackupSource> = { url: true, at: true, topics: true };
 const COPY: Names<ClusterSource> = { brokers: true, topics: true, since: true, commandConfig: true, maxBytes: true };
-const CLUSTER: Names<ClusterOptions> = { ...START, nodes: true };
+const CLUSTER: Names<ClusterOptions> = { ...START, nodes: true, from: true };
 const TOPIC: Names<TopicOptions> = {
   name: true,
   partitions: true,
