@@ -5,6 +5,7 @@ import {
   errorCodes,
   incrementalAlterConfigs,
 } from "@chronik/kafka-protocol";
+import { importUsers } from "@chronik/kafka-protocol/internal";
 import { expect, it } from "vitest";
 import { CONFIG_RESOURCE } from "../../config/index.ts";
 import { ADMIN_CHANGES } from "./admin-changes.ts";
@@ -74,4 +75,16 @@ it("names the operation of each change to a setting", () => {
   expect(changes(incrementalAlterConfigs, { resources }, { responses: resources })).toEqual([
     "topic orders: cleanup.policy=compact cleanup.policy= cleanup.policy+=compact cleanup.policy-=compact",
   ]);
+});
+
+it("shows only the names of the users that an import has created", () => {
+  const users = ["alice", "bob"].map((name) => ({ name, credentials: [{ storedKey: new Uint8Array(32) }] }));
+  const response = {
+    users: [
+      { name: "alice", outcome: "new" },
+      { name: "bob", outcome: "existing" },
+    ],
+  };
+  expect(changes(importUsers, { dryRun: false, users }, response)).toEqual(["alice"]);
+  expect(changes(importUsers, { dryRun: true, users }, response)).toEqual([]);
 });
