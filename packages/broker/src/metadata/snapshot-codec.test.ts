@@ -4,7 +4,7 @@ import { ALL_NODES, EMPTY_IMAGE } from "./image.ts";
 import { MetadataError } from "./metadata-error.ts";
 import { decodeSnapshot, encodeSnapshot } from "./snapshot-codec.ts";
 import { assertImage } from "./testing/assert-image.ts";
-import { createTopic, registerNode, TestCluster } from "./testing/cluster.ts";
+import { createTopic, registerNode, TestCluster, TOPIC_ID } from "./testing/cluster.ts";
 import { wire } from "./wire.ts";
 
 function eventfulCluster(): TestCluster {
@@ -65,6 +65,25 @@ describe("a snapshot", () => {
     }
     const bytes = encodeSnapshot({ image: cluster.image, appliedRequests });
     expect(decodeSnapshot(bytes).image.nodeConfigs).toEqual(cluster.image.nodeConfigs);
+  });
+
+  it("includes the state of a mirror", () => {
+    const cluster = new TestCluster().register(1);
+    const entries = [{ name: "settings", value: "{}" }];
+    cluster.do({ kind: "alterMirror", expected: "", replace: true, entries, promoted: [], skippedSchemaIds: 0 });
+    cluster.do(createTopic({ mirror: { sourceTopicId: "a".repeat(32), keepsRecords: true, positions: new Map() } }));
+    const position = { leaderEpoch: 0, sourceEpoch: 0, previousSourceEpoch: -1, currentAtMs: 2 ** 41 };
+    cluster.do({ kind: "recordMirrorPositions", positions: [{ topicId: TOPIC_ID, partition: 0, ...position }] });
+    cluster.do({ kind: "stopMirrorTopics", topicIds: [TOPIC_ID], reason: "lost" });
+    const quota = { kind: "clientQuotas", key: "key", value: "1" } as const;
+    cluster.do({ kind: "mirrorAccess", expected: "{}", changes: [quota] });
+    const { image } = decodeSnapshot(encodeSnapshot({ image: cluster.image, appliedRequests }));
+    expect(image).toEqual(cluster.image);
+    expect(image.topics.get(TOPIC_ID)!.mirror).toMatchObject({
+      stopReason: "lost",
+      positions: new Map([[0, position]]),
+    });
+    expect([image.mirror!.size, image.access.mirrored.size]).toEqual([1, 1]);
   });
 
   it("distinguishes node 0 from no node", () => {

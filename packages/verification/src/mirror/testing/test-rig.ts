@@ -8,10 +8,13 @@ import { type GroupOffset, retry } from "../task-client.ts";
 /** Longer than two rounds of the controller. */
 export const ROUNDS_MS = 6000;
 
+export const THREE_NODES = { nodeCount: 3 } as const;
+
 /** Two running clusters for a step-by-step test. A method retries until it succeeds, and uses partition 0. */
 export class TestRig extends MirrorRig {
-  constructor(options?: MirrorRigOptions) {
-    super(options);
+  /** Each cluster has one node, unless its knobs ask for more. */
+  constructor({ source, target }: Pick<MirrorRigOptions, Side> = {}) {
+    super({ source: { nodeCount: 1, ...source }, target: { nodeCount: 1, ...target } });
     this.boot();
     onTestFinished(() => expect([...this.worlds.source.fatal, ...this.worlds.target.fatal]).toEqual([]));
   }
