@@ -13,6 +13,7 @@ const checks = {
   "raft:linearizable": "Check with Porcupine that raft-node is linearizable on real processes under faults (needs Go)",
   "raft:runtimes": "Run raft-core on every supported Node.js version, Bun and Deno",
   "sim:bugs": "Inject known bugs into simulated clusters and verify that each is caught",
+  mirror: "Simulate a cluster that mirrors another one, with faults in both",
   model: "Explore every execution of a small cluster, within bounds",
   "wal:crash": "Crash the storage before every write",
   "wal:bitflip": "Flip every bit of a data directory",
@@ -262,6 +263,9 @@ const commands: Record<string, () => void> = {
   },
   "sim:bugs"() {
     simulator("--bugs", ...rest);
+  },
+  mirror() {
+    runSource("packages/verification/src/mirror/scenario/main.ts", rest);
   },
   model() {
     runSource("packages/verification/src/model/main.ts", rest);

@@ -18,6 +18,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   "clients -- schemas": "tools/compat/schemas/main.ts",
   examples: "tools/docs/examples/main.ts",
   fuzz: "tools/fuzz/requests/main.ts",
+  mirror: "packages/verification/src/mirror/scenario/main.ts",
   model: "packages/verification/src/model/flags.ts",
   queue: "tools/compat/queue-seeds.ts",
   producers: "tools/compat/producers/main.ts",

@@ -3,6 +3,7 @@ import { BROKER_BUGS } from "./broker-bugs.ts";
 import { EXPIRY_BUGS } from "./expiry-bugs.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 import { LOST_RECORD_BUGS } from "./lost-record-bugs.ts";
+import { MIRROR_BUGS } from "./mirror-bugs.ts";
 import { QUEUE_BUGS } from "./queue-bugs.ts";
 import { SCHEDULE_BUGS } from "./schedule-bugs.ts";
 import { SHARE_BUGS } from "./share-bugs.ts";
@@ -25,5 +26,6 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
   ...EXPIRY_BUGS,
   ...LOST_RECORD_BUGS,
   ...UNCLEAN_BUGS,
+  ...MIRROR_BUGS,
   ...TESTED_BUGS,
 ];

@@ -34,6 +34,7 @@ export interface MirrorRigOptions {
   readonly source?: ClusterKnobs;
   readonly target?: ClusterKnobs;
   readonly hooks?: ClusterHooks;
+  readonly network?: { readonly fragmentBytesMax: number };
   readonly keepTrace?: boolean;
 }
 

@@ -26,6 +26,7 @@ export class TestCluster {
     keepTrace?: boolean;
     hooks?: ClusterHooks;
     queue?: EventQueue;
+    network?: { readonly fragmentBytesMax: number };
     /** A cluster with other node ids, whose time, network and trace are shared. */
     neighbor?: TestCluster;
   }) {
@@ -39,6 +40,7 @@ export class TestCluster {
       new SimNetwork({
         queue,
         streams: this.streams,
+        ...options.network,
         onDelivered: (host, byteCount) => this.trace.event(0, "delivered", byteCount, 0, () => host),
       });
     this.cluster = new SimCluster({
