@@ -86,6 +86,7 @@ export { isTiered } from "./metadata/tiered-storage.ts";
 export { DurationHistogram } from "./metrics/duration-histogram.ts";
 export { counter, gauge } from "./metrics/metric.ts";
 export type { MirrorSource, SourceConnection, SourceRegistry } from "./mirror/ports.ts";
+export { mirrorSubsystem } from "./mirror/subsystem.ts";
 export type { NodeAssembly } from "./node/assembly.ts";
 export { assemblyOf } from "./node/broker-node.ts";
 export { DirectoryFormat } from "./node/directory-format.ts";

@@ -3,6 +3,7 @@ import { gzipSync } from "node:zlib";
 import { Backup, BorrowingReader } from "@chronik/backup";
 import { Stores } from "@chronik/backup/node";
 import { BrokerNode, type BrokerNodeInit, type ForgottenError, type Logger } from "@chronik/broker";
+import { mirrorSubsystem } from "@chronik/broker/internal";
 import { nodeHashing } from "@chronik/broker/node";
 import { type Address, formatAddress } from "@chronik/common";
 import { nodeDecompression } from "@chronik/common/compression";
@@ -296,6 +297,7 @@ export class Assembly {
       createBackup:
         backup === null ? undefined : (host) => new Backup(host, { ...backup, ...memory.backup, store, place }),
       createTierReader: (host) => new BorrowingReader(host, { store, place, cacheBytes: config.remoteCacheBytes }),
+      createMirror: mirrorSubsystem,
       mirrorSource: config.mirror === null ? undefined : mirrorSource(config.mirror),
       onFatal: (error) => onFatal(journal?.lostError(error) ?? error),
       onForgotten,

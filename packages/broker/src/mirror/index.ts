@@ -2,5 +2,5 @@
 
 export type { MirrorSource } from "./ports.ts";
 export { type ReadOnlyTopics, readOnlyTopics } from "./read-only-topics.ts";
-export { type MirrorSubsystem, mirrorSubsystem } from "./subsystem.ts";
-export { type MirrorSummary, summarizeMirror } from "./summary.ts";
+export { mirrorSubsystem } from "./subsystem.ts";
+export type { MirrorSummary } from "./summary.ts";

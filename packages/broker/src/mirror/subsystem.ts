@@ -13,12 +13,12 @@ import type { MirrorSource } from "./ports.ts";
 import { ProgressExchange } from "./progress.ts";
 import { RecordCopier } from "./records/record-copier.ts";
 import { settingsOf } from "./settings.ts";
+import { type MirrorSummary, summarizeMirror } from "./summary.ts";
 
 export interface MirrorSubsystem extends Subsystem {
   readonly copier: RecordCopier;
-  readonly progress: ProgressExchange;
-  /** Null unless this node is the controller. */
-  controller(): MirrorController | null;
+  /** Returns undefined if the cluster has no mirror. */
+  summarize(): MirrorSummary | undefined;
 }
 
 const NOT_CONTROLLER = new MirrorError("this node is not the controller", errorCodes.NOT_CONTROLLER);
@@ -73,8 +73,7 @@ export function mirrorSubsystem(
 
   return {
     copier,
-    progress,
-    controller: () => controller,
+    summarize: () => summarizeMirror(services, { copier, progress, rounds: controller?.state }),
     peerHandlers: [progress.peerHandler],
     addHandlers: (add) =>
       add(

@@ -1,9 +1,11 @@
 /** What a node's metrics report of a mirror. */
-import type { MetadataImage } from "../metadata/index.ts";
+import type { ReplicaServices } from "../partitions/index.ts";
 import { ageOf, FAILING_MS_MIN } from "./control/describe.ts";
+import type { FollowerState } from "./control/follower.ts";
+import type { ProgressExchange } from "./progress.ts";
 import { totalLag } from "./progress.ts";
+import type { RecordCopier } from "./records/record-copier.ts";
 import { followedTopics, mirrorTopics, promotedTopics, settingsOf } from "./settings.ts";
-import type { MirrorSubsystem } from "./subsystem.ts";
 
 /** A lag or an age is −1 if it is unknown. */
 export interface MirrorSummary {
@@ -21,12 +23,12 @@ export interface MirrorSummary {
   };
 }
 
-/** Returns undefined if the cluster has no mirror. */
+/** @param parts `rounds` is undefined unless this node is the controller. */
 export function summarizeMirror(
-  { copier, progress, controller }: MirrorSubsystem,
-  image: MetadataImage,
-  nowMs: number,
+  services: ReplicaServices,
+  { copier, progress, rounds }: { copier: RecordCopier; progress: ProgressExchange; rounds: FollowerState | undefined },
 ): MirrorSummary | undefined {
+  const [image, nowMs] = [services.image(), services.ports.clock.nowMs()];
   const settings = settingsOf(image);
   if (settings === null) return undefined;
   const isFollowing = settings.state === "following";
@@ -34,7 +36,6 @@ export function summarizeMirror(
   const names = new Map(followed.map(({ topicId, name }) => [topicId, name]));
   const copied = progress.local().filter(({ topicId }) => names.has(topicId));
   const byTopic = Map.groupBy(copied, ({ topicId }) => names.get(topicId)!);
-  const rounds = controller()?.state;
   return {
     lags: Array.from(byTopic, ([topic, partitions]) => ({ topic, ...totalLag(partitions) })),
     // A counter starts at 0, so that a rate includes the first bytes.

@@ -20,7 +20,7 @@ import {
 import { groupSubsystem } from "../groups/index.ts";
 import { healthSubsystem } from "../health/index.ts";
 import { LiveConfig } from "../metadata/index.ts";
-import { type MirrorSource, mirrorSubsystem } from "../mirror/index.ts";
+import type { MirrorSource, mirrorSubsystem } from "../mirror/index.ts";
 import {
   appenderSubsystem,
   maintenanceSubsystem,
@@ -50,6 +50,7 @@ export interface AssemblyInit extends Omit<NodeContext, "config">, RemoteStorage
   readonly storage: StorageTuning;
   readonly stats: BrokerStats;
   readonly quotas: QuotaKeeper;
+  readonly createMirror?: typeof mirrorSubsystem | undefined;
   readonly mirrorSource?: MirrorSource | undefined;
   /** The handlers of the peer requests that belong to no subsystem. */
   readonly peerHandlers: readonly PeerHandler[];
@@ -135,7 +136,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
     restoreGroup: (...request) => groups.restorer.restore(...request),
     settledDeletions: () => groups.coordinator.settledDeletions(),
   });
-  const mirror = mirrorSubsystem(services, {
+  const mirror = init.createMirror?.(services, {
     source: init.mirrorSource,
     schemaLog: schemas.schemaLog,
     storeOffsets: (...request) => groups.restorer.restore(...request),
@@ -158,7 +159,18 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const subsystems = {
     ...{ log, time, partitions, queues, retention, maintenance },
     ...{ schemas, appending, schedule, share, transactions, groups, producing },
-    ...{ elections, voting, control, health, membership, users, stalledDisks, backup, mirror, stopping },
+    ...{
+      elections,
+      voting,
+      control,
+      health,
+      membership,
+      users,
+      stalledDisks,
+      backup,
+      mirroring: mirror ?? {},
+      stopping,
+    },
   };
-  return { subsystems, running, standing, shareOffsets };
+  return { subsystems, running, standing, shareOffsets, mirror };
 }

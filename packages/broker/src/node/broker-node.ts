@@ -21,7 +21,7 @@ import {
   NO_NODE,
   PREVIOUS_RELEASE,
 } from "../metadata/index.ts";
-import { type MirrorSource, type ReadOnlyTopics, readOnlyTopics } from "../mirror/index.ts";
+import { type MirrorSource, type mirrorSubsystem, type ReadOnlyTopics, readOnlyTopics } from "../mirror/index.ts";
 import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent, PeerRefusalEvent } from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
@@ -53,6 +53,8 @@ export interface BrokerNodeInit {
   readonly createBackup?: ((host: BackupHost) => BackupService) | undefined;
   /** Used instead if there is no backup. For Chronik's own server; it may change in any release. Default: none. */
   readonly createTierReader?: ((host: BackupHost) => TierReader) | undefined;
+  /** Creates the subsystem for mirrors. For Chronik's own server; it may change in any release. Default: none. */
+  readonly createMirror?: typeof mirrorSubsystem | undefined;
   /** The cluster that the node may mirror. For Chronik's own server; it may change in any release. Default: none. */
   readonly mirrorSource?: MirrorSource | undefined;
   /** Called at most once, on a fatal error. The node acknowledges nothing afterward; exit the process. */
@@ -71,6 +73,7 @@ const INIT_NAMES: readonly (keyof BrokerNodeInit)[] = [
   "storage",
   "createBackup",
   "createTierReader",
+  "createMirror",
   "mirrorSource",
   "onFatal",
   "onForgotten",
@@ -110,7 +113,7 @@ export class BrokerNode {
   readonly #ports: BrokerPorts;
   readonly #options: BrokerOptions;
   readonly #storage: StorageTuning;
-  readonly #remotes: Pick<BrokerNodeInit, "createBackup" | "createTierReader" | "mirrorSource">;
+  readonly #remotes: Pick<BrokerNodeInit, "createBackup" | "createTierReader" | "createMirror" | "mirrorSource">;
   readonly #onFatal: (error: BrokerError) => void;
   readonly #onForgotten: ((error: ForgottenError) => void) | undefined;
   readonly #connections = new PeerConnections();
@@ -146,8 +149,8 @@ export class BrokerNode {
     this.#ports = withoutNulls(init.ports);
     this.#options = normalizedOptions(init.options);
     this.#storage = init.storage ?? {};
-    const { createBackup, createTierReader, mirrorSource } = init;
-    this.#remotes = { createBackup, createTierReader, mirrorSource };
+    const { createBackup, createTierReader, createMirror, mirrorSource } = init;
+    this.#remotes = { createBackup, createTierReader, createMirror, mirrorSource };
     this.#onFatal = init.onFatal;
     this.#onForgotten = init.onForgotten ?? undefined;
     const { queuedRequestBytesMax: requestBytesMax, queuedResponseBytesMax: responseBytesMax } = this.#options;

@@ -3,6 +3,7 @@ import { BufferPool } from "@chronik/wal/internal";
 import { SeededRandom, SimDisk, SimScheduler } from "@chronik/wal/testing";
 import type { BrokerOptions } from "../config/broker-options.ts";
 import { STANDARD_TOPIC_CONFIG } from "../config/effective-topic-config.ts";
+import { mirrorSubsystem } from "../mirror/index.ts";
 import { BrokerNode, type BrokerNodeInit } from "../node/broker-node.ts";
 import type { StorageTuning } from "../node/storage.ts";
 import { nodeHashing } from "../nodejs/node-hashing.ts";
@@ -67,6 +68,7 @@ export class SimNode {
       options: { ...optionsOf(uuidFrom(this.#random), this.#directoryId), ...this.#own.options },
       storage: this.#storage,
       createBackup: this.#own.createBackup,
+      createMirror: mirrorSubsystem,
       onFatal: (error) => this.fatal.push(error),
     });
     this.#incarnation = incarnation;

@@ -26,6 +26,8 @@ export interface ClusterKnobs {
   /** Default: no backup. */
   readonly createBackup?: BrokerNodeInit["createBackup"];
   readonly createTierReader?: BrokerNodeInit["createTierReader"];
+  /** Default: no mirrors, which keeps their code out of the simulator's bundle. */
+  readonly createMirror?: BrokerNodeInit["createMirror"];
   /** Returns the source of a starting node's mirror, which uses the ports of that process. Default: no source. */
   readonly mirrorSourceOf?: (
     ports: Pick<BrokerPorts, "clock" | "timers"> & { readonly sockets: Sockets },

@@ -144,6 +144,7 @@ export class SimNode implements Program {
       storage: knobs.storage ?? SMALL_STORAGE,
       createBackup: knobs.createBackup,
       createTierReader: knobs.createTierReader,
+      createMirror: knobs.createMirror,
       mirrorSource: knobs.mirrorSourceOf?.({ clock, timers, sockets }),
       onFatal: (error) => this.fail(error),
       onForgotten: (error) => this.#forget(error),

@@ -1,3 +1,4 @@
+import { mirrorSubsystem } from "@chronik/broker/internal";
 import { errorCodes, type FetchResponse, type RequestInputOf, type ResponseOf } from "@chronik/kafka-protocol";
 import { describeMirror, promoteMirror, startMirror, stopMirror } from "@chronik/kafka-protocol/internal";
 import {
@@ -53,7 +54,12 @@ export class MirrorRig {
     const named = (clusterId: string, knobs: ClusterKnobs) => ({ ...knobs, broker: { clusterId, ...knobs.broker } });
     const source = new TestCluster({ ...common, seed, knobs: named("source", sourceKnobs) });
     const mirrorSourceOf = simulatedSource(source.cluster.bootstrap, (response) => this.onFetched(response));
-    const knobs = { ...named("target", targetKnobs), firstId: FIRST_TARGET_ID, mirrorSourceOf };
+    const knobs = {
+      ...named("target", targetKnobs),
+      firstId: FIRST_TARGET_ID,
+      createMirror: mirrorSubsystem,
+      mirrorSourceOf,
+    };
     this.worlds = { source, target: new TestCluster({ ...common, seed, knobs, neighbor: source }) };
     this.lifecycle = new ClientLifecycle(source.queue, source.network.sockets("clients", UNGUARDED));
     this.source = this.client("source", OPERATION_TIMEOUT_MS);

@@ -41,7 +41,7 @@ function mirroring() {
     const mirror = { sourceTopicId: topicId, positions: new Map() };
     commit({ kind: "createTopic", name, topicId, ...placement, configs: [], mirror });
   }
-  return { sim, copier: mirror.copier, commit, alter };
+  return { sim, copier: mirror!.copier, commit, alter };
 }
 
 function metricsOf(sim: SimNode): Record<string, number> {

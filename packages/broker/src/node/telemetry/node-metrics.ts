@@ -3,7 +3,7 @@ import type { BrokerOptions } from "../../config/index.ts";
 import { EMPTY_IMAGE } from "../../metadata/index.ts";
 import type { Metric, MetricSource } from "../../metrics/index.ts";
 import { RequestMeter } from "../../metrics/index.ts";
-import { type MirrorSummary, summarizeMirror } from "../../mirror/index.ts";
+import type { MirrorSummary } from "../../mirror/index.ts";
 import { volumeOf } from "../../partitions/index.ts";
 import type { PeerHandler } from "../../peers/index.ts";
 import type { BrokerPorts } from "../../ports.ts";
@@ -137,7 +137,7 @@ export class NodeMetrics implements MetricSource {
     yield* replicas.read(opened.services.replicas.all());
     this.#replicas = replicas;
     yield* this.#shareDeliveries.read(opened.share.delivery.partitions());
-    this.#mirror = summarizeMirror(opened.mirror, opened.services.image(), opened.services.ports.clock.nowMs());
+    this.#mirror = opened.mirror?.summarize();
     const isController = opened.log.loop.basicStatus().role === "leader";
     yield* this.#health.read(opened.health.checks, isController);
     if (!isController) {
