@@ -44,7 +44,8 @@ it("a node ends the lifetimes of its subsystems, and with them their tasks, in a
   sim.node.shutdown(done);
   sim.until(() => done.mock.calls.length > 0);
   expect(stop.mock.calls.map(([subsystem]) => names.get(subsystem))).toEqual([
-    ...["stopping", "backup", "stalledDisks", "users", "membership", "health", "control", "voting", "elections"],
+    ...["stopping", "mirror", "backup", "stalledDisks", "users", "membership", "health"],
+    ...["control", "voting", "elections"],
     ...["producing", "groups", "transactions", "share", "schedule", "appending", "schemas"],
     ...["maintenance", "retention", "queues", "partitions", "time", "log"],
   ]);
