@@ -172,6 +172,8 @@ export class TaskClient {
 
   /** Reads a partition from its start to its last stable offset. */
   *read(at: TopicPartition): Task<ReadLog | undefined> {
+    // A leader that has just restarted serves fetches with an outdated high watermark, but reports no end offset yet.
+    if ((yield* this.offset(at, "end")) === undefined) return undefined;
     const startOffset = yield* this.offset(at, "start");
     if (startOffset === undefined) return undefined;
     const records: PolledRecord[] = [];
