@@ -182,6 +182,7 @@ const commands: Record<string, () => void> = {
     const programs: Record<string, string> = {
       security: "tools/compat/security/main.ts",
       import: "tools/compat/import/main.ts",
+      mirror: "tools/compat/mirror/main.ts",
       rollback: "tools/compat/rollback/main.ts",
       admin: "tools/compat/admin.ts",
       schemas: "tools/compat/schemas/main.ts",

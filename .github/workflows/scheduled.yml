@@ -80,7 +80,7 @@ jobs:
       - uses: actions/setup-python@v5
         with:
           python-version-file: .python-version
-      - name: Install confluent-kafka, which the protocol migration check needs besides Java
+      - name: Install confluent-kafka, which the checks of protocol migration and the mirror need besides Java
         run: pip install --requirement tools/compat/schemas/requirements.txt
       - name: Download Apache Kafka
         id: kafka
@@ -95,6 +95,9 @@ jobs:
       - name: TLS and authentication
         if: ${{ !cancelled() && steps.kafka.outcome == 'success' }}
         run: npm run verify clients -- security --kafka-libs "$RUNNER_TEMP/kafka" --only franz-go --only java
+      - name: Migration from Apache Kafka with a mirror
+        if: ${{ !cancelled() && steps.kafka.outcome == 'success' }}
+        run: npm run verify clients -- mirror --kafka-libs "$RUNNER_TEMP/kafka"
       - name: Schema registry
         if: ${{ !cancelled() && steps.kafka.outcome == 'success' }}
         run: npm run verify clients -- schemas --only franz-go

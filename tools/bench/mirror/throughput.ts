@@ -68,7 +68,7 @@ export async function compareThroughput(stage: Stage, name: keyof typeof LOADS, 
   );
 }
 
-/** Measures from the first copied record on, so that the tool's startup does not count. Bytes are those of the source. */
+/** Measures from the first copied record on, so that the startup does not count. Bytes are those of the source. */
 async function measureCopy(
   stage: Stage,
   copier: Copier,

@@ -12,7 +12,7 @@ import type { LocalTarget } from "./target.ts";
 const CLIENT = "Kafka Connect";
 const CONNECTORS = join(import.meta.dirname, "FileConnectors.java");
 const COMPILER = "com.sun.tools.javac.Main";
-const WORKER = "org.apache.kafka.connect.cli.ConnectDistributed";
+export const WORKER = "org.apache.kafka.connect.cli.ConnectDistributed";
 const TOPIC = "connect-lines";
 const LINES = Array.from({ length: 2000 }, (_, index) => `line ${index}`);
 const KILLED_NODE = 2;
@@ -91,7 +91,7 @@ async function copyLines(
 }
 
 /** Compiles the connectors and registers them for ServiceLoader discovery. Returns the class directory. */
-async function compileConnectors(run: Run, libs: string, classes: string): Promise<string> {
+export async function compileConnectors(run: Run, libs: string, classes: string): Promise<string> {
   const services = join(classes, "META-INF/services");
   mkdirSync(services, { recursive: true });
   writeFileSync(join(services, "org.apache.kafka.connect.source.SourceConnector"), "FileConnectors$Source\n");
@@ -130,7 +130,7 @@ class Worker {
   }
 }
 
-function workerProperties(bootstrap: string, address: string): string {
+export function workerProperties(bootstrap: string, address: string): string {
   const converter = "org.apache.kafka.connect.storage.StringConverter";
   const settings = {
     "bootstrap.servers": bootstrap,

@@ -58,6 +58,7 @@ Related checks, each with its own --help:
   npm run verify clients -- security    TLS and authentication
   npm run verify clients -- schemas     Schema registry clients
   npm run verify clients -- import      Migration from Apache Kafka
+  npm run verify clients -- mirror      Migration of running applications with a mirror
   npm run verify clients -- rollback    The return to Apache Kafka`;
 
 const { values: flags } = parseFlags(HELP, {
