@@ -30,7 +30,7 @@ export { checkDistinctClusters } from "./compare/distinct-clusters.ts";
 export type { SchemaSource } from "./compare/schemas.ts";
 // Configurations and connections.
 export * from "./configs/configs.ts";
-export type { Advice } from "./connection/advice.ts";
+export { type Advice, adviceForFile } from "./connection/advice.ts";
 export { Connection, type RequestOptions } from "./connection/connection.ts";
 export { FreshRead } from "./fresh-read.ts";
 // Consumer groups and share groups.

@@ -14,6 +14,7 @@ export {
   crcOfWholeBatch,
   OFFSET_ATTRIBUTES,
   OFFSET_CRC,
+  removeDeleteHorizon,
   removeProducer,
   stampExactTimestamp,
   stampFrame,

@@ -1,24 +1,11 @@
 import type { MirrorSource, SourceConnection, SourceRegistry } from "@chronik/broker/internal";
-import { type Advice, type ClientSettings, Connection, readCommandConfig, registrySettings } from "@chronik/client";
+import { adviceForFile, type ClientSettings, Connection, readCommandConfig, registrySettings } from "@chronik/client";
 import type { RegistryExport } from "@chronik/schema-registry/serde";
 import type { MirrorConfig } from "../config/mirror.ts";
 
 const FILE = "the file of chronik.mirror.command.config";
 const REGISTRY_TIMEOUT_MS = 15_000;
-const ADVICE: Advice = {
-  noBroker: "check chronik.mirror.bootstrap.servers",
-  enableTls: `set security.protocol to SSL or SASL_SSL in ${FILE}`,
-  disableTls: `set security.protocol to PLAINTEXT or SASL_PLAINTEXT in ${FILE}`,
-  maybeEnableTls: `is security.protocol in ${FILE} correct?`,
-  maybeDisableTls: `is security.protocol in ${FILE} correct?`,
-  trustCa: `set ssl.truststore.location in ${FILE}`,
-  checkCertificate: `check ssl.keystore.location in ${FILE}`,
-  tlsVersions: "ssl.enabled.protocols",
-  mechanism: "sasl.mechanism",
-  checkPassword: `check sasl.mechanism and sasl.jaas.config in ${FILE}`,
-  enableSasl: (isEncrypted) => `set security.protocol to ${isEncrypted ? "SASL_SSL" : "SASL_PLAINTEXT"} in ${FILE}`,
-  disableSasl: (isEncrypted) => `set security.protocol to ${isEncrypted ? "SSL" : "PLAINTEXT"} in ${FILE}`,
-};
+const ADVICE = adviceForFile(FILE, "check chronik.mirror.bootstrap.servers");
 
 /** The file is read for each connection, so that a changed password or certificate needs no restart. */
 export function mirrorSource({ servers, commandConfig }: MirrorConfig): MirrorSource {

@@ -48,6 +48,7 @@ export {
   type AdvanceTieredStart,
   type AlterClientMetrics,
   type AlterGroupConfigs,
+  type AlterMirror,
   type AlterNodeConfigs,
   type AlterTopicConfigs,
   byTopic,

@@ -1,4 +1,4 @@
-/** The entries of `MetadataImage.mirror`, which are JSON. They are stored, so members can only be added. */
+/** The entries of `MetadataImage.mirror`. They are stored as JSON, so members can only be added. */
 import { ZERO_UUID } from "@chronik/kafka-protocol";
 import { type MirrorPart, matchesPattern, selectsTopic } from "@chronik/kafka-protocol/internal";
 import {
@@ -60,6 +60,11 @@ export function promotedTopics({ mirror }: MetadataImage): Map<string, PromotedT
 /** @param promoted Null removes the entry. */
 export function promotedEntry(topic: string, promoted: PromotedTopic | null): { name: string; value: string } {
   return { name: PROMOTED_PREFIX + topic, value: promoted === null ? "" : JSON.stringify(promoted) };
+}
+
+/** @param key A local topic id and a group id. */
+export function movedGroupEntryName(key: string): string {
+  return `moved ${key}`;
 }
 
 /** Returns the read-only topics by name, including those that have stopped. */

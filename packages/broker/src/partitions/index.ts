@@ -33,6 +33,7 @@ export { checkProducedBatch, type FramedBatch, type RejectedBatch, rejected } fr
 export { ReplicaManager } from "./replica/lifecycle/replica-manager.ts";
 export type { ReplicaStats } from "./replica/lifecycle/replica-manager-options.ts";
 export { emptyBatch, kafkaBatchFraming, neutralMarker } from "./replica/log/batch-framing.ts";
+export { hasRemovedTombstones } from "./replica/log/removed-tombstones.ts";
 export type { Partition } from "./replica/partition.ts";
 export { partitionConfig, SEGMENT_SHARE } from "./replica/partition-config.ts";
 export type { PartitionConfig } from "./replica/partition-host.ts";

@@ -1,25 +1,12 @@
 /** Connects to the second cluster of a comparison, which shares no setting with the first. */
-import { type Advice, Cluster, parseBootstrapServers } from "@chronik/client";
+import { adviceForFile, Cluster, parseBootstrapServers } from "@chronik/client";
 import { formatAddress, UsageError } from "@chronik/common";
 import { type Connection, readClientConfig } from "../with-cluster.ts";
 
 const FILE = "the --other-command-config file";
 
 /** The usual remedies would put the other cluster's credentials into the options of the first. */
-const ADVICE: Advice = {
-  noBroker: "check the address",
-  enableTls: `set security.protocol to SSL or SASL_SSL in ${FILE}`,
-  disableTls: `set security.protocol to PLAINTEXT or SASL_PLAINTEXT in ${FILE}`,
-  maybeEnableTls: `is security.protocol in ${FILE} correct?`,
-  maybeDisableTls: `is security.protocol in ${FILE} correct?`,
-  trustCa: `set ssl.truststore.location in ${FILE}`,
-  checkCertificate: `check ssl.keystore.location in ${FILE}`,
-  tlsVersions: "ssl.enabled.protocols",
-  mechanism: "sasl.mechanism",
-  checkPassword: `check sasl.mechanism and sasl.jaas.config in ${FILE}`,
-  enableSasl: (isEncrypted) => `set security.protocol to ${isEncrypted ? "SASL_SSL" : "SASL_PLAINTEXT"} in ${FILE}`,
-  disableSasl: (isEncrypted) => `set security.protocol to ${isEncrypted ? "SSL" : "PLAINTEXT"} in ${FILE}`,
-};
+const ADVICE = adviceForFile(FILE, "check the address");
 
 /** The variables hold the first cluster's credentials. */
 const NO_VARIABLES: NodeJS.ProcessEnv = {};

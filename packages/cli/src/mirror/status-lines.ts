@@ -28,7 +28,7 @@ const COLUMNS: Columns<MirrorTopic> = {
 };
 
 export function statusLines(mirror: MirrorDescription, { all }: { readonly all?: true }): string[] {
-  const { state, settings, topics, problems, completeAgeMs, offsetsAgeMs } = mirror;
+  const { state, settings, topics, problems, completeAgeMs, offsetsAgeMs, lateCheckFailure } = mirror;
   if (state === "none") return ["this cluster has no mirror; chronik mirror start begins one"];
   const complete = completeAgeMs < 0 ? "not yet" : `as of ${formatDuration(completeAgeMs)} ago`;
   const listed = all || topics.length <= LISTED_TOPICS_MAX ? topics : topics.filter(isUnhealthy);
@@ -38,7 +38,9 @@ export function statusLines(mirror: MirrorDescription, { all }: { readonly all?:
   return [
     field("state", STATES[state] ?? state),
     ...settingLines(settings),
-    ...(state === "promoted" ? [] : [field("complete", complete), groupOffsetsLine(settings, offsetsAgeMs)]),
+    field(state === "promoted" ? "checked" : "complete", complete),
+    ...(state === "promoted" ? [] : [groupOffsetsLine(settings, offsetsAgeMs)]),
+    ...(lateCheckFailure === null ? [] : [field("not checked", `late writes may go unnoticed: ${lateCheckFailure}`)]),
     ...(listed.length === 0 ? [] : ["", ...table(listed, columns)]),
     ...(listed.length === topics.length ? [] : ["", ...summarize(topics.filter((topic) => !isUnhealthy(topic)))]),
     ...section(
@@ -61,7 +63,9 @@ function summarize(healthy: readonly MirrorTopic[]): string[] {
 }
 
 /** Describes, in one escaped line, what keeps a mirror from catching up. */
-export function describeWait({ topics, problems }: MirrorDescription): string {
+export function describeWait({ state, topics, problems, lateCheckFailure }: MirrorDescription): string {
+  if (state === "promoted")
+    return escapeLine(`waiting for a check of the source${lateCheckFailure ? `: ${lateCheckFailure}` : ""}`);
   const failing = topics.find(({ state }) => state === "failing");
   if (failing !== undefined) return escapeLine(`waiting for ${failing.name}: ${failing.reason}`);
   if (problems.length > 0) return escapeLine(`waiting for a problem to be resolved: ${problems[0]!.message}`);

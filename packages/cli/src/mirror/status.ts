@@ -36,7 +36,7 @@ export function mirrorStatusCommand(flags: MirrorStatusFlags, output: Output): P
     if (hasCaughtUp !== false) return isHealthy(mirror) ? 0 : 1;
     output.flush?.();
     note(
-      mirror.state === "following"
+      isReading(mirror)
         ? `the mirror did not catch up within ${formatDuration(waitMs)}; ${describeWait(mirror)}`
         : "there is nothing to wait for, because this cluster is not copying from a source",
     );
@@ -44,7 +44,11 @@ export function mirrorStatusCommand(flags: MirrorStatusFlags, output: Output): P
   });
 }
 
-/** Waits until a state that the source had after this call has arrived, or until that cannot happen. */
+function isReading({ state }: MirrorDescription): boolean {
+  return state === "following" || state === "promoted";
+}
+
+/** Waits until a state that the source had after this call has arrived or, after a promotion, has been checked. */
 async function awaitCatchUp(cluster: Cluster, waitMs: number, flags: MirrorStatusFlags): Promise<Observation> {
   const startMs = nodeClock.monotonicMs();
   const progress = new TransientLine(flags);
@@ -53,7 +57,7 @@ async function awaitCatchUp(cluster: Cluster, waitMs: number, flags: MirrorStatu
       // Measured before the request, so that a slow response cannot make an older state count.
       const elapsedMs = nodeClock.monotonicMs() - startMs;
       const mirror = await describeMirror(cluster);
-      if (mirror.state !== "following") return { mirror, hasCaughtUp: false };
+      if (!isReading(mirror)) return { mirror, hasCaughtUp: false };
       const hasCaughtUp = mirror.completeAgeMs >= 0 && mirror.completeAgeMs <= elapsedMs;
       if (hasCaughtUp || elapsedMs >= waitMs) return { mirror, hasCaughtUp };
       progress.show(describeWait(mirror));

@@ -21,6 +21,24 @@ export interface Advice {
   disableSasl(isEncrypted: boolean): string;
 }
 
+/** Returns the remedies for a connection whose TLS and SASL settings can come only from the file that is named. */
+export function adviceForFile(file: string, noBroker: string): Advice {
+  return {
+    noBroker,
+    enableTls: `set security.protocol to SSL or SASL_SSL in ${file}`,
+    disableTls: `set security.protocol to PLAINTEXT or SASL_PLAINTEXT in ${file}`,
+    maybeEnableTls: `is security.protocol in ${file} correct?`,
+    maybeDisableTls: `is security.protocol in ${file} correct?`,
+    trustCa: `set ssl.truststore.location in ${file}`,
+    checkCertificate: `check ssl.keystore.location in ${file}`,
+    tlsVersions: "ssl.enabled.protocols",
+    mechanism: "sasl.mechanism",
+    checkPassword: `check sasl.mechanism and sasl.jaas.config in ${file}`,
+    enableSasl: (isEncrypted) => `set security.protocol to ${isEncrypted ? "SASL_SSL" : "SASL_PLAINTEXT"} in ${file}`,
+    disableSasl: (isEncrypted) => `set security.protocol to ${isEncrypted ? "SSL" : "PLAINTEXT"} in ${file}`,
+  };
+}
+
 export const COMMAND_LINE_ADVICE: Advice = {
   noBroker: "start one with chronik start, or specify another with --bootstrap-server",
   enableTls: `set security.protocol to SSL or SASL_SSL in ${FILE}, or add --tls`,

@@ -100,9 +100,12 @@ export const describeMirror = defineOperation({
     offsetsAgeMs: int64({ default: -1 }),
     /**
      * How long ago the source had the last state that arrived completely: topics, records, offsets and access rules.
+     * Once all topics are promoted, how long ago all were checked for late writes.
      * −1 if none has arrived since this node became the controller, or since the settings last changed.
      */
     completeAgeMs: int64({ default: -1 }),
+    /** Why the promoted topics could not all be checked for late writes. */
+    lateCheckFailure: string({ nullable: true, default: null }),
     /** The topics that the client may describe. */
     topics: array({
       of: {

@@ -161,6 +161,12 @@ export function removeProducer(batch: Uint8Array): void {
   stampCrc(batch, 0, batch.length);
 }
 
+/** Clears the delete horizon of a whole batch. Its value stays the base of the records' timestamps. */
+export function removeDeleteHorizon(batch: Uint8Array): void {
+  batch[OFFSET_ATTRIBUTES + 1]! &= ~ATTRIBUTE_DELETE_HORIZON;
+  stampCrc(batch, 0, batch.length);
+}
+
 /**
  * Sets the log append time of the batch at `position` and recomputes the CRC. The caller must have checked that the
  * batch is complete.

@@ -1,6 +1,6 @@
 /** @module-tag long */
 import { expect, it } from "vitest";
-import { ROUNDS_MS, TestRig } from "./testing/test-rig.ts";
+import { ROUNDS_MS, TestRig, THREE_NODES } from "./testing/test-rig.ts";
 
 it("the promotion of an application's output also copies its last offsets of the topics that stay mirrors", () => {
   const rig = new TestRig();
@@ -16,7 +16,7 @@ it("the promotion of an application's output also copies its last offsets of the
 });
 
 it("a group that was tried here and continues at the source prevents the promotion, although it is ahead here", () => {
-  const rig = new TestRig();
+  const rig = new TestRig({ target: THREE_NODES });
   rig.create("orders");
   rig.write("orders", ["a", "b", "c"]);
   rig.commit("billing", { topic: "orders", offset: 1 });
@@ -25,7 +25,8 @@ it("a group that was tried here and continues at the source prevents the promoti
   rig.runFor(12 * ROUNDS_MS);
   expect(rig.describe().problems).toEqual([]);
   rig.commit("billing", { topic: "orders", offset: 2 });
-  rig.runFor(ROUNDS_MS);
+  rig.failOver("target", rig.target.controller);
+  rig.runFor(2 * ROUNDS_MS);
   expect(rig.findings()).toContain("incompleteMirror");
   expect(rig.promote().errorMessage).toContain("group billing has consumed orders in both clusters");
 });

@@ -33,6 +33,21 @@ it("a late write is reported and not copied, and the report outlives the control
   expect(rig.values("orders")).toEqual(["a"]);
 });
 
+it("the check for late writes finds a topic that was never copied, and does not count while the source is down", () => {
+  const rig = new TestRig();
+  rig.create("orders");
+  rig.mirror();
+  const reconnect = rig.disconnect();
+  rig.create("recent");
+  rig.write("recent", ["a", "b"]);
+  rig.promote({ force: true });
+  rig.runFor(10 * ROUNDS_MS);
+  expect(rig.describe()).toMatchObject({ completeAgeMs: -1, lateCheckFailure: expect.any(String) });
+  reconnect();
+  rig.until(() => rig.describe().completeAgeMs >= 0);
+  expect(rig.status("recent")!.reason).toContain("offsets 0 to 1 in partition 0");
+});
+
 it("a forced promotion needs no source, and reports what it has missed once the source returns", () => {
   const rig = new TestRig();
   rig.create("orders");

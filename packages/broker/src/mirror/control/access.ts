@@ -7,6 +7,8 @@ import { aclProblem, describeAcl, hasAuthorizer, writeAcl } from "../../security
 import { errorName } from "../error.ts";
 import type { ControlContext } from "./context.ts";
 
+/** A little less than the limit of a metadata command. */
+const CHANGES_BYTES_MAX = 1_000_000;
 const ANY = 1;
 const ALL_ACLS = {
   resourceTypeFilter: ANY,
@@ -58,7 +60,11 @@ export function* planAcls({ client, services }: ControlContext): Task<AccessPlan
   if (services.config.options.acls?.allowsEveryoneWithoutAcl) {
     notes.push("this cluster has allow.everyone.if.no.acl.found=true, so anyone can read a copied topic without ACLs");
   }
-  return { count: wanted.size, changes: changesTo(image, "acls", wanted), problem: null, notes };
+  const changes = changesTo(image, "acls", wanted);
+  if (changes.reduce((sum, { key }) => sum + new TextEncoder().encode(key).length + 10, 0) > CHANGES_BYTES_MAX) {
+    return fail(`${changes.length} ACLs are more than one change can hold; replace some with prefixed ones`);
+  }
+  return { count: wanted.size, changes, problem: null, notes };
 }
 
 export function* planQuotas({ client, services }: ControlContext): Task<AccessPlan> {

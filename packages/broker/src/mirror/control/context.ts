@@ -10,8 +10,6 @@ export interface ControlContext {
   readonly client: SourceClient;
   readonly progress: ProgressExchange;
   readonly schemaLog: Pick<SchemaLogService, "read" | "append">;
-  /** By topic and group, the source's offsets when this controller first found the group to consume here. */
-  readonly movedAt: Map<string, string>;
   /** See `RestoredOffsets.mirror`. */
   readonly storeOffsets: (topicId: string, progress: GroupProgress, done: (error: number) => void) => void;
 }

@@ -60,6 +60,7 @@ export function* describe(
     settings: describeSettings(settings),
     offsetsAgeMs: ageOf(state.offsetsAtMs, nowMs),
     completeAgeMs: ageOf(state.completeAtMs, nowMs),
+    lateCheckFailure: state.lateCheckFailure,
     topics: [...readOnly, ...promoted],
     problems: isFollowing ? [...state.problems, ...delays] : [],
   };

@@ -24,7 +24,7 @@ export class FollowerState {
   obstacle: (Problem & { readonly sinceMs: number }) | null = null;
   /** The time of the last published snapshot. */
   offsetsAtMs: number | null = null;
-  /** The same, if the snapshot was taken under the current settings and there was no problem. */
+  /** See `completeAgeMs` in DescribeMirror. */
   completeAtMs: number | null = null;
   /** When the source's registry had the schemas that were last copied through its API. */
   schemasAtMs: number | null = null;
@@ -32,6 +32,8 @@ export class FollowerState {
   schemasFailure: string | null = null;
   /** By promoted topic, the ranges of offsets that the source has beyond the copy. */
   lateRanges: ReadonlyMap<string, readonly string[]> = new Map();
+  /** Why the last search for those was incomplete. */
+  lateCheckFailure: string | null = null;
 }
 
 /**
@@ -81,10 +83,16 @@ export class Follower {
     const context = this.#context;
     const image = context.services.image();
     const settings = settingsOf(image)!;
-    const late = yield* attempt(findLateWrites(context));
-    if (!(late instanceof MirrorError)) this.#state.lateRanges = late;
+    const atMs = context.services.ports.clock.nowMs();
+    const late = yield* attempt(findLateWrites(context, settings));
+    const { ranges = [], failure = null } = late instanceof MirrorError ? { failure: late.message } : late;
+    this.#state.lateRanges = new Map([...this.#state.lateRanges, ...ranges]);
+    this.#state.lateCheckFailure = failure;
     // After the promotion, a source that is gone is no problem.
-    if (settings.state === "promoted") return null;
+    if (settings.state === "promoted") {
+      if (failure === null) this.#state.completeAtMs = atMs;
+      return null;
+    }
     const plan = yield* readPlan(context, settings);
     const problems = yield* applyPlan(context, plan, expectedSettings(image));
     this.#state.problems = [...problems, ...this.#groupProblems];
@@ -97,7 +105,6 @@ export class Follower {
     return null;
   }
 
-  /** Runs between taking a snapshot and publishing it, so that it finds the schemas of the snapshot's records. */
   *#copySchemas(): Task {
     const { clock, logger } = this.#context.services.ports;
     const state = this.#state;
@@ -129,7 +136,9 @@ export class Follower {
     if (failure === null || context.services.ports.clock.nowMs() - snapshot.atMs > PAUSE_MS.max) this.#pending = null;
     if (failure !== null) return { topic: null, message: failure };
     state.offsetsAtMs = snapshot.atMs;
-    if (state.problems.length === 0 && state.schemasFailure === null) state.completeAtMs = snapshot.atMs;
+    // Records may refer to schemas that were registered since the registry was last read.
+    const completeAtMs = Math.min(snapshot.atMs, state.schemasAtMs ?? snapshot.atMs);
+    if (state.problems.length === 0 && state.schemasFailure === null) state.completeAtMs = completeAtMs;
     return null;
   }
 }

@@ -1,42 +1,64 @@
-import type { Task } from "@chronik/wal/internal";
-import { commit } from "../commit.ts";
-import { MirrorError } from "../error.ts";
-import { expectedSettings, promotedEntry, promotedTopics } from "../settings.ts";
-import { LATEST, partitionsOf, readOffsets } from "../source/offsets.ts";
-import type { ControlContext } from "./context.ts";
-
 /**
- * Returns by promoted topic the offsets that the source has beyond the copy. Chronik cannot fence the source, so a
- * producer that was forgotten continues to write there. The first such write is recorded, and outlives the source.
+ * Finds the records that the source has beyond the promoted copies. Chronik cannot fence the source, so a producer that
+ * was forgotten continues to write there. The first finding of a topic is recorded, and outlives the source.
  */
-export function* findLateWrites({ client, services }: ControlContext): Task<Map<string, string[]>> {
-  const image = services.image();
-  const watched = new Map([...promotedTopics(image)].filter(([, { endOffsets }]) => endOffsets.length > 0));
-  const late = new Map<string, string[]>();
-  if (watched.size === 0) return late;
-  const { topics } = yield* client.describe([...watched.keys()]);
-  const partitions = topics
-    .filter(({ name, topicId }) => watched.get(name!)?.sourceTopicId === topicId)
-    .flatMap(partitionsOf);
+import { errorCodes } from "@chronik/kafka-protocol";
+import type { Task } from "@chronik/wal/internal";
+import { commitEntries } from "../commit.ts";
+import { MirrorError } from "../error.ts";
+import { isSelected, type MirrorSettings, promotedEntry, promotedTopics } from "../settings.ts";
+import { LATEST, nameOf, partitionsOf, readOffsets, type SourceTopic } from "../source/offsets.ts";
+import type { ControlContext } from "./context.ts";
+import { isScheduleTopic, readConfigs } from "./topics.ts";
+
+export interface LateWrites {
+  /** By topic, the missing offsets of each partition. */
+  readonly ranges: ReadonlyMap<string, readonly string[]>;
+  /** Why not every partition could be checked. */
+  readonly failure: string | null;
+}
+
+export function* findLateWrites(context: ControlContext, settings: MirrorSettings): Task<LateWrites> {
+  const { client, services } = context;
+  const promoted = promotedTopics(services.image());
+  const ranges = new Map<string, string[]>();
+  if (promoted.size === 0 && settings.state !== "promoted") return { ranges, failure: null };
+  const { topics } = yield* client.describe(settings.state === "promoted" ? null : [...promoted.keys()]);
+  const watched = topics.filter(({ name }) => (promoted.get(name!)?.endOffsets.length ?? 0) > 0);
+  const others = topics.filter(({ name, isInternal }) => !isInternal && !promoted.has(name!));
+  const uncopied = settings.state === "promoted" ? yield* selectUncopied(context, settings, others) : [];
+  const sources = new Map([...watched, ...uncopied].map((topic) => [topic.name!, topic]));
+  const denied = watched.find(({ errorCode }) => errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED);
+  let failure = denied === undefined ? null : `the mirror's user may not describe topic ${denied.name}`;
+  const partitions = [...sources.values()].flatMap(partitionsOf);
   const ends = yield* readOffsets(client, partitions, { timestamp: LATEST });
-  for (const [at, { topic, partition }] of partitions.entries()) {
-    const [end, copied] = [ends[at]!, watched.get(topic)!.endOffsets[partition] ?? 0];
-    if (end instanceof MirrorError || copied < 0 || end <= copied) continue;
-    late.getOrInsert(topic, []).push(`${copied} to ${end - 1} in partition ${partition}`);
+  for (const [at, source] of partitions.entries()) {
+    const { topic, partition } = source;
+    const copy = promoted.get(topic);
+    // Nothing was copied from a topic that has been created, or created again, since.
+    const copied = copy?.sourceTopicId === sources.get(topic)!.topicId ? (copy.endOffsets[partition] ?? 0) : 0;
+    const end = ends[at]!;
+    if (end instanceof MirrorError) failure ??= `cannot read the end of ${nameOf(source)}: ${end.message}`;
+    else if (copied < 0) failure ??= `${nameOf(source)} was offline here at the promotion; use chronik compare for it`;
+    else if (end > copied) ranges.getOrInsert(topic, []).push(`${copied} to ${end - 1} in partition ${partition}`);
   }
-  const found = [...late.keys()].filter((topic) => !watched.get(topic)!.hasLateWrites);
-  if (found.length === 0) return late;
-  const entries = found.map((topic) => promotedEntry(topic, { ...watched.get(topic)!, hasLateWrites: true }));
-  const expected = expectedSettings(image);
-  yield* commit(services, {
-    kind: "alterMirror",
-    expected,
-    replace: false,
-    entries,
-    promoted: [],
-    skippedSchemaIds: 0,
+  const found = [...ranges.keys()].filter((topic) => !promoted.get(topic)?.hasLateWrites);
+  const entries = found.map((topic) => {
+    const known = promoted.get(topic) ?? { sourceTopicId: sources.get(topic)!.topicId, endOffsets: [0] };
+    return promotedEntry(topic, { ...known, hasLateWrites: true });
   });
-  for (const topic of found)
-    services.ports.logger.error("the source has records of a promoted topic that are missing here", { topic });
-  return late;
+  yield* commitEntries(services, entries);
+  for (const topic of found) services.ports.logger.error("the source has records that were not mirrored", { topic });
+  return { ranges, failure };
+}
+
+/** Returns the topics that the mirror would have copied if it had not ended. */
+function* selectUncopied(
+  context: ControlContext,
+  settings: MirrorSettings,
+  topics: SourceTopic[],
+): Task<SourceTopic[]> {
+  const selected = topics.filter(({ name }) => isSelected(settings, name!));
+  const described = yield* readConfigs(context, selected);
+  return selected.filter(({ name }) => !isScheduleTopic(described.get(name!)));
 }

@@ -12,7 +12,7 @@ import { Follower, FollowerState } from "./follower.ts";
 import { promote } from "./promote.ts";
 import { resumedSettings, start, stop } from "./start.ts";
 
-export type MirrorControllerInit = Omit<ControlContext, "client" | "movedAt"> & {
+export type MirrorControllerInit = Omit<ControlContext, "client"> & {
   readonly source: MirrorSource | undefined;
 };
 
@@ -26,7 +26,6 @@ export class MirrorController {
   readonly scope: Scope;
   readonly #init: MirrorControllerInit;
   readonly #rounds: TaskSlot;
-  readonly #movedAt = new Map<string, string>();
   /** The settings for which the rounds were started. */
   #followed: string | null = null;
   #isChanging = false;
@@ -71,6 +70,7 @@ export class MirrorController {
       if (settings === null) throw invalid("this cluster has no mirror");
       return this.#withClient(settings.sourceClusterId, (context) => promote(context, settings, request));
     });
+    if (settingsOf(image())?.state === "promoted" && response.topics !== undefined) this.state.completeAtMs = null;
     return { offsetsAgeMs: ageOf(this.state.offsetsAtMs, ports.clock.nowMs()), ...response };
   }
 
@@ -100,7 +100,7 @@ export class MirrorController {
     const { services, source } = this.#init;
     const client = new SourceClient({ nodeId: services.options.nodeId, source, clusterId });
     try {
-      return yield* run({ ...this.#init, client, movedAt: this.#movedAt });
+      return yield* run({ ...this.#init, client });
     } finally {
       client.close();
     }

@@ -4,7 +4,7 @@ import type { promoteMirror } from "@chronik/kafka-protocol/internal";
 import { matchesPattern } from "@chronik/kafka-protocol/internal";
 import { sleep, type Task } from "@chronik/wal/internal";
 import { OFFSETS_TOPIC, SCHEMAS_TOPIC } from "../../metadata/index.ts";
-import { commit } from "../commit.ts";
+import { commit, ENTRIES_PER_COMMAND } from "../commit.ts";
 import { invalid, MirrorError } from "../error.ts";
 import { totalLag } from "../progress.ts";
 import {
@@ -101,7 +101,7 @@ function* promotePlanned(promotion: Promotion): Task<Response> {
   if (current.some((mirror) => mirror === undefined || "stopReason" in mirror)) {
     throw new MirrorError("a topic has changed during the promotion", errorCodes.REQUEST_TIMED_OUT);
   }
-  if (!request.dryRun) yield* finish(promotion, topics, snapshot.ends);
+  if (!request.dryRun) yield* finish(promotion, topics, snapshot.ends, yield* schemaIdsToSkip(promotion, topics));
   const notes = [...plan.notes, ...omissions.notes, ...(schemaNotes ?? [])];
   const { movedGroupIds } = publication;
   if (movedGroupIds.length > 0)
@@ -183,12 +183,14 @@ function* promoteForced(promotion: Promotion): Task<Response> {
   const { context, request, includes } = promotion;
   const topics = mirrorTopics(context.services.image()).filter(includes);
   const topicIds = topics.map(({ topicId }) => topicId);
+  // This can fail, so it precedes the step that cannot be undone.
+  const schemaIds = yield* schemaIdsToSkip(promotion, topics);
   const reason = "a forced promotion was interrupted, and must be repeated";
   if (!request.dryRun) yield* commit(context.services, { kind: "stopMirrorTopics", topicIds, reason });
   const progress = yield* context.progress.collect({ mustBeCurrent: true });
   const reports = topics.map((topic) => topic.partitions.map(({ partition }) => progress.of(topic, partition)));
   const ends = new Map(topicIds.map((id, at) => [id, reports[at]!.map((report) => report?.logEndOffset ?? -1)]));
-  if (!request.dryRun) yield* finish(promotion, topics, ends);
+  if (!request.dryRun) yield* finish(promotion, topics, ends, schemaIds);
   const stopped = topics.filter(({ mirror }) => mirror.stopReason !== undefined && mirror.stopReason !== reason);
   return {
     topics: topics.map(({ name }, at) => ({ name, ...totalLag(reports[at]!) })),
@@ -196,18 +198,30 @@ function* promoteForced(promotion: Promotion): Task<Response> {
   };
 }
 
+/** Returns by how much the promotion of these topics raises the highest schema id. */
+function* schemaIdsToSkip({ context }: Promotion, topics: readonly MirrorTopic[]): Task<number> {
+  return topics.some(({ name }) => name === SCHEMAS_TOPIC) ? yield* countSkippedIds(context) : 0;
+}
+
+/** Many topics take several commands. The mirror ends with the last, so a repeated request promotes the rest. */
 function* finish(
-  { context, settings, request, expected }: Promotion,
+  promotion: Promotion,
   topics: readonly MirrorTopic[],
   ends: Snapshot["ends"],
+  schemaIds: number,
 ): Task {
+  const { context, settings, request, expected } = promotion;
   const { services } = context;
-  const entries = topics.map(({ name, topicId, mirror: { sourceTopicId } }) => {
-    return promotedEntry(name, { sourceTopicId, endOffsets: ends.get(topicId) ?? [] });
-  });
-  if (request.topics === null) entries.push(settingsEntry({ ...settings, state: "promoted" }));
-  const skippedSchemaIds = topics.some(({ name }) => name === SCHEMAS_TOPIC) ? yield* countSkippedIds(context) : 0;
-  const promoted = topics.map(({ topicId }) => topicId);
-  yield* commit(services, { kind: "alterMirror", expected, replace: false, entries, promoted, skippedSchemaIds });
+  const rest = [...topics];
+  do {
+    const part = rest.splice(0, ENTRIES_PER_COMMAND);
+    const entries = part.map(({ name, topicId, mirror: { sourceTopicId } }) => {
+      return promotedEntry(name, { sourceTopicId, endOffsets: ends.get(topicId) ?? [] });
+    });
+    if (request.topics === null && rest.length === 0) entries.push(settingsEntry({ ...settings, state: "promoted" }));
+    const skippedSchemaIds = part.some(({ name }) => name === SCHEMAS_TOPIC) ? schemaIds : 0;
+    const promoted = part.map(({ topicId }) => topicId);
+    yield* commit(services, { kind: "alterMirror", expected, replace: false, entries, promoted, skippedSchemaIds });
+  } while (rest.length > 0);
   services.ports.logger.info("mirror topics were promoted", { topicCount: topics.length, isForced: request.force });
 }

@@ -8,9 +8,10 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import { mapTasks, type Task, wait } from "@chronik/wal/internal";
 import { topicNamed } from "../../metadata/index.ts";
-import { errorName, MirrorError } from "../error.ts";
+import { commitEntries } from "../commit.ts";
+import { attempt, errorName, MirrorError } from "../error.ts";
 import type { Progress } from "../progress.ts";
-import { followedTopics, isFetched } from "../settings.ts";
+import { followedTopics, isFetched, movedGroupEntryName } from "../settings.ts";
 import type { SourceGroup } from "../source/groups.ts";
 import { LATEST, nameOf, partitionsOf, readOffsets, type SourcePartition } from "../source/offsets.ts";
 import type { ControlContext, Problem } from "./context.ts";
@@ -98,7 +99,7 @@ export function findLaggard(
  * @param published What was stored for each group and topic. It is updated, and unchanged offsets are not sent.
  */
 export function* publishOffsets(
-  { services, storeOffsets, movedAt }: ControlContext,
+  { services, storeOffsets }: ControlContext,
   { atMs: mirroredAtMs, groups, ends }: Snapshot,
   published: Map<string, string>,
 ): Task<Publication> {
@@ -117,16 +118,20 @@ export function* publishOffsets(
   );
   const moved = new Set<string>();
   const problems: Problem[] = [];
+  const entries: { name: string; value: string }[] = [];
   let failure: string | null = null;
   yield* mapTasks(writes, WRITES_AT_ONCE, function* ({ groupId, topic, partitions, key, value }) {
     const progress = { groupId, isShareGroup: false, partitions, mirroredAtMs };
     published.delete(key);
     const error = yield* wait<number>((done) => storeOffsets(topic.topicId, progress, done));
     const report = (cause: string) => problems.push({ topic: topic.name, message: `group ${groupId} ${cause}` });
-    if (error === errorCodes.NONE) {
-      published.set(key, value);
-      movedAt.delete(key);
-    } else if (error === errorCodes.NON_EMPTY_GROUP && movedAt.getOrInsert(key, value) === value) moved.add(groupId);
+    // The sum of the source's offsets when the group was first found to consume here.
+    const [name, sum] = [movedGroupEntryName(key), String(partitions.reduce((all, { offset }) => all + offset, 0))];
+    const first = image.mirror?.get(name);
+    if (error === errorCodes.NONE && first !== undefined) entries.push({ name, value: "" });
+    if (error === errorCodes.NON_EMPTY_GROUP && first === undefined) entries.push({ name, value: sum });
+    if (error === errorCodes.NONE) published.set(key, value);
+    else if (error === errorCodes.NON_EMPTY_GROUP && (first ?? sum) === sum) moved.add(groupId);
     else if (error === errorCodes.NON_EMPTY_GROUP || error === errorCodes.OFFSET_OUT_OF_RANGE) {
       // Its offsets here may come from a test, and its consumers would then skip records after the promotion.
       const remedy = "stop it, and delete it in the cluster whose offsets should not apply";
@@ -135,5 +140,7 @@ export function* publishOffsets(
       report("is a share group here, so it gets no offsets; delete it here");
     } else failure = `cannot yet store the offsets of group ${groupId} (${errorName(error)})`;
   });
+  const unrecorded = yield* attempt(commitEntries(services, entries));
+  if (unrecorded instanceof MirrorError) failure = unrecorded.message;
   return { movedGroupIds: [...moved].sort(), problems, failure };
 }

@@ -72,7 +72,7 @@ export function* planTopics(
   for (const topic of wanted) {
     const { name } = topic;
     const configs = described.get(name);
-    if (configs?.configs.some((each) => each.name === SCHEDULE_TARGET && each.value)) {
+    if (isScheduleTopic(configs)) {
       schedules.push(name);
       continue;
     }
@@ -91,14 +91,18 @@ export function* planTopics(
   return { topics, deletions: yield* confirmDeletions(context, missing), problems, notes };
 }
 
-function* readConfigs(
+export function isScheduleTopic(described: DescribedConfigs | undefined): boolean {
+  return described?.configs.some(({ name, value }) => name === SCHEDULE_TARGET && value) ?? false;
+}
+
+export function* readConfigs(
   { client }: ControlContext,
-  topics: readonly PlannedTopic["source"][],
+  topics: readonly SourceTopic[],
 ): Task<Map<string, DescribedConfigs>> {
   const described = new Map<string, DescribedConfigs>();
   for (let at = 0; at < topics.length; at += TOPICS_PER_REQUEST) {
     const resources = topics.slice(at, at + TOPICS_PER_REQUEST).map(({ name }) => {
-      return { resourceType: CONFIG_RESOURCE.topic, resourceName: name, configurationKeys: null };
+      return { resourceType: CONFIG_RESOURCE.topic, resourceName: name!, configurationKeys: null };
     });
     const { results } = yield* client.request(null, describeConfigs, { resources });
     for (const result of results) described.set(result.resourceName, result);

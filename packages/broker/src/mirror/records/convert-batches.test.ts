@@ -10,10 +10,11 @@ import { stampFrame } from "@chronik/kafka-protocol/internal";
 import { runs, SEED } from "@chronik/testkit/test-size";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { batchOf, endOffsetOf } from "../../partitions/index.ts";
+import { batchOf, endOffsetOf, hasRemovedTombstones } from "../../partitions/index.ts";
 import { type ConvertedBatches, convertBatches } from "./convert-batches.ts";
 
 const MAGIC_POSITION = 16;
+const LIMITS = { highWatermark: 2 ** 40, leaderEpoch: 1000 };
 
 /** Encodes a batch whose records have their offsets as timestamps and values. */
 function batchAt(
@@ -30,7 +31,7 @@ function batchAt(
 
 function convert(batches: readonly Uint8Array[], offset = 0): ConvertedBatches {
   const records = Uint8Array.from(Buffer.concat(batches));
-  return convertBatches({ records, abortedTransactions: [], fetchOffset: offset, logEndOffset: offset });
+  return convertBatches({ records, abortedTransactions: [], fetchOffset: offset, logEndOffset: offset, ...LIMITS });
 }
 
 it("does not give a corrupt batch a valid checksum, and keeps the batches before it", () => {
@@ -38,7 +39,32 @@ it("does not give a corrupt batch a valid checksum, and keeps the batches before
   corrupt[corrupt.length - 2]! ^= 1;
   const { batches, obstacle } = convert([batchAt(0, [0]), corrupt, batchAt(2, [0])]);
   expect(batches.map(({ header }) => header.baseOffset)).toEqual([0]);
-  expect(obstacle).toEqual({ message: "the source has sent a corrupt batch at offset 1", isFinal: false });
+  expect(obstacle).toEqual({
+    message: "the source has sent a corrupt batch at offset 1 or soon after it",
+    isFinal: false,
+  });
+});
+
+it.each([
+  ["a base offset that is too high", [batchAt(0, [0]), batchAt(65, [0]), batchAt(2, [0])], []],
+  ["a base offset that is too low", [batchAt(0, [0, 1]), batchAt(0, [0]), batchAt(3, [0])], []],
+  ["a base offset beyond the high watermark", [batchAt(0, [0]), batchAt(2 ** 52, [0])], [0]],
+  ["a future leader epoch", [batchAt(0, [0]), batchAt(1, [0], { partitionLeaderEpoch: 2 ** 20 })], [0]],
+])("does not trust %s, which the checksum does not cover", (_name, given, kept) => {
+  const { batches, obstacle } = convert(given);
+  expect(batches.map(({ header }) => header.baseOffset)).toEqual(kept);
+  expect(obstacle).toMatchObject({ isFinal: false });
+});
+
+it("leaves a last batch after a gap to the next fetch, which can check it against its successor", () => {
+  expect(convert([batchAt(0, [0]), batchAt(65, [0])])).toMatchObject({ batches: [{}], obstacle: null });
+});
+
+it("removes the mark of a source that has removed tombstones, and keeps the timestamps", () => {
+  const { bytes } = convert([batchAt(4, [1], { deleteHorizonMs: 0, lastOffsetDelta: 2 })], 4).batches[0]!;
+  expect(hasRemovedTombstones(batchOf(bytes).header)).toBe(false);
+  expect(verifyBatchCrc(bytes)).toBe(true);
+  expect(decodeRecords(bytes).map(({ timestamp }) => timestamp)).toEqual([5]);
 });
 
 it.each([0, 1])("names format v%i, even if its message is shorter than a batch header", (magic) => {
@@ -83,7 +109,7 @@ function modelOf(steps: readonly (typeof step extends fc.Arbitrary<infer Step> ?
       stampFrame(bytes, { baseOffset, lastOffset: baseOffset, leaderEpoch });
       open.delete(producerId);
       endOffset = baseOffset + 1;
-      return { bytes, visible: [], endOffset, leaderEpoch, hasHoles: gap > 0 };
+      return { bytes, visible: [], endOffset, leaderEpoch, gap, hasHoles: gap > 0 };
     }
     const transactional = producerId > 0;
     if (transactional && !open.has(producerId)) {
@@ -95,7 +121,7 @@ function modelOf(steps: readonly (typeof step extends fc.Arbitrary<infer Step> ?
     const visible = open.get(producerId) ? [] : deltas.map((delta) => baseOffset + delta);
     endOffset = baseOffset + kept.length;
     const hasHoles = gap > 0 || kept.includes(false);
-    return { bytes: batchAt(baseOffset, deltas, fields), visible, endOffset, leaderEpoch, hasHoles };
+    return { bytes: batchAt(baseOffset, deltas, fields), visible, endOffset, leaderEpoch, gap, hasHoles };
   });
   return { log, abortedTransactions };
 }
@@ -108,13 +134,15 @@ it("keeps exactly the committed records, in consecutive batches without producer
     (steps, pick, cutBytes) => {
       const { log, abortedTransactions } = modelOf(steps);
       // The response ends with the first bytes of the batch after these.
-      const whole = log.slice(0, pick % (log.length + 1));
+      const sent = log.slice(0, pick % (log.length + 1));
       const parts = [
-        ...whole.map(({ bytes }) => bytes),
-        log[whole.length]?.bytes.subarray(0, cutBytes) ?? new Uint8Array(),
+        ...sent.map(({ bytes }) => bytes),
+        log[sent.length]?.bytes.subarray(0, cutBytes) ?? new Uint8Array(),
       ];
       const records = Uint8Array.from(Buffer.concat(parts));
-      const { batches, ...rest } = convertBatches({ records, abortedTransactions, fetchOffset: 0, logEndOffset: 0 });
+      const whole = sent.length > 1 && sent.at(-1)!.gap > 0 ? sent.slice(0, -1) : sent;
+      const fetched = { records, abortedTransactions, fetchOffset: 0, logEndOffset: 0, ...LIMITS };
+      const { batches, ...rest } = convertBatches(fetched);
       const sourceEpoch = whole.at(-1)?.leaderEpoch ?? -1;
       expect(rest).toEqual({ sourceEpoch, hasHoles: whole.some(({ hasHoles }) => hasHoles), obstacle: null });
       let endOffset = 0;

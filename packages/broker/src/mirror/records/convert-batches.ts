@@ -4,8 +4,15 @@
  * would be smaller, but any batch can be the last of a mirror, and KafkaJS does not advance past a last empty batch.
  */
 import { isControlBatch, NO_PRODUCER_ID, NO_TIMESTAMP, readBatchHeader, verifyBatchCrc } from "@chronik/kafka-protocol";
-import { AbortedTransactions, removeProducer } from "@chronik/kafka-protocol/internal";
-import { type Batch, batchOf, endOffsetOf, neutralMarker, OFFSETS_PER_BATCH_MAX } from "../../partitions/index.ts";
+import { AbortedTransactions, removeDeleteHorizon, removeProducer } from "@chronik/kafka-protocol/internal";
+import {
+  type Batch,
+  batchOf,
+  endOffsetOf,
+  hasRemovedTombstones,
+  neutralMarker,
+  OFFSETS_PER_BATCH_MAX,
+} from "../../partitions/index.ts";
 
 export interface FetchedRecords {
   /** They are modified. */
@@ -14,6 +21,9 @@ export interface FetchedRecords {
   /** The offset that was requested. It is beyond the log end if the source's log starts there. */
   readonly fetchOffset: number;
   readonly logEndOffset: number;
+  /** The source's values. No intact batch exceeds them. */
+  readonly highWatermark: number;
+  readonly leaderEpoch: number;
 }
 
 export interface ConvertedBatches {
@@ -27,12 +37,8 @@ export interface ConvertedBatches {
   readonly obstacle: { readonly message: string; readonly isFinal: boolean } | null;
 }
 
-export function convertBatches({
-  records,
-  abortedTransactions,
-  fetchOffset,
-  logEndOffset,
-}: FetchedRecords): ConvertedBatches {
+export function convertBatches(fetched: FetchedRecords): ConvertedBatches {
+  const { records, abortedTransactions, fetchOffset, logEndOffset, highWatermark, leaderEpoch } = fetched;
   const aborted = new AbortedTransactions(abortedTransactions);
   const batches: Batch[] = [];
   let [sourceEpoch, hasHoles] = [-1, false];
@@ -47,16 +53,24 @@ export function convertBatches({
     const { header } = result;
     const bytes = records.subarray(position, position + header.sizeBytes);
     position += header.sizeBytes;
-    // Removing the producer computes a new checksum, which would turn corruption into valid records.
-    if (!verifyBatchCrc(bytes)) {
+    // Removing the producer computes a new checksum, which would turn corruption into valid records. The checksum
+    // covers neither the base offset nor the leader epoch. A batch may also have been committed after Kafka read the
+    // high watermark, and is then accepted by the next fetch.
+    if (!verifyBatchCrc(bytes) || endOffsetOf(header) > highWatermark || header.partitionLeaderEpoch > leaderEpoch) {
       obstacle = corrupt(read);
       break;
     }
+    // The base offset of this batch or of an earlier one is wrong, so none can be trusted.
+    if (read > fetchOffset && (header.recordsCount > 0 ? header.baseOffset : endOffsetOf(header) - 1) < read) {
+      return { batches: [], sourceEpoch: -1, hasHoles: false, obstacle: corrupt(fetchOffset) };
+    }
+    // After a gap, only the next batch can show that the base offset is too high. The next fetch may return both.
+    if (header.baseOffset > read && read > fetchOffset && !hasBatchAt(records, position)) break;
     const isMarker = isControlBatch(header.attributes);
     const isKept = !aborted.has(header) && !isMarker && header.recordsCount > 0;
     if (endOffsetOf(header) <= read) continue;
     // Only the first batch of the source's log can begin before the offset at which it is read.
-    if (isKept && header.baseOffset < (read === fetchOffset ? covered : read)) {
+    if (isKept && header.baseOffset < covered) {
       obstacle = { message: `the source has a batch that overlaps the copied offset ${read - 1}`, isFinal: true };
       break;
     }
@@ -69,6 +83,8 @@ export function convertBatches({
     }
     if (covered < header.baseOffset) batches.push(...placeholders(covered, header.baseOffset, timestamp));
     if (header.producerId !== NO_PRODUCER_ID) removeProducer(bytes);
+    // The mark of the source's compaction would make the followers here rebuild their logs (ADR 40).
+    if (hasRemovedTombstones(header)) removeDeleteHorizon(bytes);
     batches.push({ header, bytes });
     [covered, timestamp] = [read, NO_TIMESTAMP];
   }
@@ -86,6 +102,11 @@ export function placeholders(baseOffset: number, endOffset: number, timestamp: n
   return batches;
 }
 
+function hasBatchAt(records: Uint8Array, position: number): boolean {
+  const result = readBatchHeader(records, position);
+  return result.ok && result.header.sizeBytes <= records.length - position;
+}
+
 function unreadable(magic: number, offset: number): ConvertedBatches["obstacle"] {
   if (magic > 1) return corrupt(offset);
   const message = `the records at offset ${offset} have format v${magic}, from before Kafka 0.11, which is not supported`;
@@ -93,5 +114,5 @@ function unreadable(magic: number, offset: number): ConvertedBatches["obstacle"]
 }
 
 function corrupt(offset: number): ConvertedBatches["obstacle"] {
-  return { message: `the source has sent a corrupt batch at offset ${offset}`, isFinal: false };
+  return { message: `the source has sent a corrupt batch at offset ${offset} or soon after it`, isFinal: false };
 }

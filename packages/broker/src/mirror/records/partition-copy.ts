@@ -131,7 +131,7 @@ export class PartitionCopy {
       this.stopReason = `the source has lost or replaced records before offset ${logEndOffset}, which were already copied`;
     } else if (wasRejected && offset === this.#startOffset)
       this.fail(`the source rejects its own first offset, ${offset}`);
-    else if (offset > Math.max(logEndOffset, this.#startOffset) && logEndOffset > 0) {
+    else if (offset > Math.max(logEndOffset, this.#startOffset) && logEndOffset > 0 && !isRepartition(this.partition)) {
       if (this.#host.mirrorOf(this.partition)?.keepsRecords !== true) this.#host.onSkipped(this, logEndOffset, offset);
       else this.stopReason = `the source deleted offsets ${logEndOffset} to ${offset - 1} before they were copied`;
     }
@@ -169,7 +169,8 @@ export class PartitionCopy {
     const { fetchOffset, logEndOffset } = asked;
     const records = fetched.records ?? new Uint8Array();
     const abortedTransactions = fetched.abortedTransactions ?? [];
-    const converted = convertBatches({ records, abortedTransactions, fetchOffset, logEndOffset });
+    const limits = { highWatermark, leaderEpoch: asked.source.leaderEpoch };
+    const converted = convertBatches({ records, abortedTransactions, fetchOffset, logEndOffset, ...limits });
     if (converted.hasHoles && this.#mayHaveMissedTombstones()) {
       this.stopReason =
         `the copy of this compacted topic fell behind by more than delete.retention.ms, so the source may have removed ` +
@@ -180,7 +181,8 @@ export class PartitionCopy {
     const obstacle = converted.batches.length === 0 ? converted.obstacle : null;
     if (obstacle?.isFinal) this.stopReason = obstacle.message;
     else if (obstacle !== null) this.fail(obstacle.message);
-    if (obstacle !== null) return null;
+    // A new leader of the source may not know its high watermark yet.
+    if (obstacle !== null || highWatermark < fetchOffset) return null;
     this.sourceEndOffset = highWatermark;
     // With `keepsRecords`, only the placeholders before the first record are deleted.
     const deletedOffset = this.#host.mirrorOf(this.partition)?.keepsRecords ? 0 : fetched.logStartOffset;
@@ -263,6 +265,11 @@ export class PartitionCopy {
     const sourceEpoch = Math.max(fetchedEpoch, this.#sourceEpoch);
     return { leaderEpoch: this.leaderEpoch, sourceEpoch, previousSourceEpoch: this.#previousSourceEpoch, currentAtMs };
   }
+}
+
+/** Kafka Streams deletes the records of these topics as soon as it has processed them. */
+function isRepartition({ topic }: Partition): boolean {
+  return topic.endsWith("-repartition");
 }
 
 function describeFetchError(code: number): string {

@@ -76,7 +76,10 @@ function withoutHiddenMirrors(
   const hidden = { topic: null, message: "a topic that this user may not describe is not copied completely" };
   return {
     ...response,
-    ...(!rights.may("alter", "cluster") && { settings: { ...settings, topics: [], excludedTopics: [] } }),
+    ...(!rights.may("alter", "cluster") && {
+      settings: { ...settings, topics: [], excludedTopics: [] },
+      lateCheckFailure: response.lateCheckFailure ? "the reason needs Alter on the cluster" : null,
+    }),
     topics: topics.filter(({ name }) => isVisible(name)),
     problems: problems.map((problem) => (isVisible(problem.topic) ? problem : hidden)),
   };
