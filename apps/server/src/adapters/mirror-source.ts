@@ -74,6 +74,9 @@ function sourceConnection(opening: Promise<Connection>): SourceConnection {
     () => (state = "closed"),
   );
   return {
+    get isAuthenticated() {
+      return typeof state !== "string" && state.hasCredentials;
+    },
     get isOpen() {
       if (typeof state === "string") return state === "opening";
       // Its SASL session may be about to expire.

@@ -103,7 +103,7 @@ describe("chronik mirror start", () => {
     });
     await expect(mirror("start --exclude pay*")).rejects.toThrow(/^Start the mirror of cluster .* Add --yes/);
     await expect(mirror("start --skip none --skip acls")).rejects.toThrow("--skip none contradicts");
-    expect(await mirror("status --json")).toMatchObject({ code: 0, json: { state: "none", settings: null } });
+    expect(await mirror("status --json")).toMatchObject({ code: 1, json: { state: "none", settings: null } });
     expect(await mirror("status --wait 1h")).toMatchObject({ code: 1 });
     await expect(mirror("promote --all --yes")).rejects.toThrow("this cluster has no mirror");
   });
@@ -199,9 +199,12 @@ describe("chronik mirror promote", () => {
     await source.produce("orders", ["late"]);
     const late = { code: 1, text: expect.stringMatching(/^orders .* promoted .*missing here/m) };
     await vi.waitFor(async () => expect(await mirror("status")).toMatchObject(late), WAIT);
-    expect((await mirror("stop")).text).toMatch(/1 topic will stay read-only: payments.*mirror start.*- orders: /s);
+    expect((await mirror("stop")).text).toMatch(/1 topic will stay read-only: payments.*mirror start/s);
     expect(await mirror("status --json")).toMatchObject({ code: 1, json: { state: "stopped" } });
-    await follow();
+    await mirror("start --yes");
+    expect(await mirror("status")).toMatchObject(late);
+    await mirror("promote --all --force --yes");
+    expect((await mirror("stop")).text).toMatch(/removed the mirror.*no longer reported.*- orders: /s);
   });
 
   it("succeeds if the response to the promotion is lost", async () => {
@@ -224,12 +227,13 @@ describe("chronik mirror promote", () => {
     expect((await mirror("promote --all --force --dry-run")).text).toMatch(loss);
     await expect(target.produce("orders", ["d"])).rejects.toThrow("read-only mirror");
     const { code, text } = await mirror("promote --all --force --yes");
-    expect({ code, result: text.split("At the promotion:")[1] }).toEqual({
+    expect({ code, result: text }).toEqual({
       code: 0,
       result: expect.stringMatching(loss),
     });
     await target.produce("orders", ["d"]);
-    expect(await mirror("status --json")).toMatchObject({ code: 0, json: { state: "promoted" } });
+    const unchecked = { code: 1, json: { state: "promoted", lateCheckFailure: expect.any(String) } };
+    await vi.waitFor(async () => expect(await mirror("status --json")).toMatchObject(unchecked), WAIT);
   });
 });
 

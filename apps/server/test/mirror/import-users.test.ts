@@ -133,7 +133,7 @@ describe("chronik mirror import-users", { timeout: 60_000 }, () => {
     await importUsers(source.client, readKafkaUsers(sample.path));
     const node = await start({ configs: { "chronik.mirror.bootstrap.servers": source.bootstrapServers } });
     const { notes, settings } = await startMirror(node.client, {});
-    expect(notes).toContainEqual(expect.stringMatching(/missing here: alice; chronik mirror import-users/));
+    expect(notes).toContainEqual(expect.stringMatching(/missing here: alice;.* chronik mirror import-users/));
     await expect(run(node, { yes: true })).rejects.toThrow(`but the mirror's source is ${settings.sourceClusterId}`);
     const ofSource = () => ({ ...readKafkaUsers(sample.path), sourceClusterId: settings.sourceClusterId });
     expect((await run(node, { yes: true }, ofSource)).text).toContain("imported 1 user");

@@ -37,7 +37,9 @@ export function expiredOffsets(options: {
   const nowMs = time.nowMs(retentionMs);
   const emptySinceMs = options.emptySinceMs ?? Number.NEGATIVE_INFINITY;
   const isExpired = (committed: CommittedOffset): boolean => {
-    const { commitTimestampMs, expireTimestampMs } = committed;
+    const { commitTimestampMs, expireTimestampMs, mirroredAtMs } = committed;
+    // The group may be alive at the mirror's source without committing.
+    if (mirroredAtMs !== undefined) return false;
     if (expireTimestampMs !== -1) return time.nowMs(expireTimestampMs - commitTimestampMs) >= expireTimestampMs;
     // A commit to an empty group, such as an offset reset, restarts the retention time.
     return nowMs - Math.max(emptySinceMs, commitTimestampMs) >= retentionMs;

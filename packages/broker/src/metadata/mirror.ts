@@ -33,7 +33,9 @@ export function mirrorViolation(topic: string): CommandResult {
 
 /** Returns the configurations of a mirror topic that follow those of its source. */
 export function mirroredConfigNames({ keepsRecords }: { readonly keepsRecords?: boolean }): readonly string[] {
-  return keepsRecords ? RECORD_TOPIC_CONFIGS.filter((name) => !name.startsWith("retention.")) : RECORD_TOPIC_CONFIGS;
+  return keepsRecords
+    ? RECORD_TOPIC_CONFIGS.filter((name) => !/^(retention|cleanup)\./.test(name))
+    : RECORD_TOPIC_CONFIGS;
 }
 
 /** Returns the keys of the entries that the mirror has copied. */

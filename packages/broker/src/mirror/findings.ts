@@ -1,5 +1,5 @@
 /** What `chronik status` reports of a mirror. */
-import { command, createFinding, type Finding, topicArgument } from "../finding.ts";
+import { command, createFinding, type Finding } from "../finding.ts";
 import { type MetadataImage, SCHEMAS_TOPIC } from "../metadata/index.ts";
 import { describeLateWrites } from "./control/describe.ts";
 import type { FollowerState } from "./control/follower.ts";
@@ -23,7 +23,7 @@ export function* checkMirror(image: MetadataImage): Iterable<Finding> {
   if (settings.state === "following") {
     yield createFinding("mirror", {
       message: `this cluster mirrors cluster ${settings.sourceClusterId}; read-only topics: ${topics.length}`,
-      advice: "promote them to make them writable",
+      advice: "they stay read-only until they are promoted",
       commands: [STATUS],
     });
   } else if (topics.length > 0) {
@@ -38,8 +38,10 @@ export function* checkMirror(image: MetadataImage): Iterable<Finding> {
     createFinding("stoppedMirror", {
       topic: name,
       message: `the mirror of topic ${name} has stopped: ${mirror.stopReason}`,
-      advice: "delete the topic to copy it again if the source has it, or keep it with chronik mirror promote --force",
-      commands: [command("topics", "delete", ...topicArgument(name))],
+      advice:
+        "it may have records that exist nowhere else; keep them with chronik mirror promote --force, or delete the " +
+        "topic to get a new copy",
+      commands: [STATUS],
     }),
   );
   const late = [...promotedTopics(image)].filter(([, { hasLateWrites }]) => hasLateWrites);
@@ -47,10 +49,20 @@ export function* checkMirror(image: MetadataImage): Iterable<Finding> {
     createFinding("lateMirrorWrite", {
       topic,
       message: `topic ${topic} was promoted, but ${describeLateWrites()}`,
-      advice: "move the producers that still write there, copy the records that you need, and then stop the mirror",
+      advice:
+        "move the producers that still write there, and copy the records that you need; stopping the mirror after the last promotion clears this",
       commands: [STATUS, command("mirror", "stop")],
     }),
   );
+}
+
+export function* checkMissingSource(image: MetadataImage, nodeId: number): Iterable<Finding> {
+  if (settingsOf(image)?.state !== "following") return;
+  yield createFinding("failingMirror", {
+    isLocal: true,
+    message: `node ${nodeId} cannot mirror anything, because its configuration names no source`,
+    advice: "set chronik.mirror.bootstrap.servers on it, and restart it",
+  });
 }
 
 /** The findings of the partitions that this node leads. */
@@ -111,7 +123,7 @@ export function* checkRounds(
       ...common,
       topic,
       message,
-      advice: "the options are those of chronik mirror start",
+      advice: "the mirror continues with the rest",
     }),
   );
   if (schemasFailure !== null) {

@@ -35,6 +35,8 @@ export interface SourceRequestOptions {
 export interface SourceConnection {
   /** False once the connection accepts no further requests. It closes when those in flight have completed. */
   readonly isOpen: boolean;
+  /** Whether the connection has presented a password, a token or a certificate. Default: false. */
+  readonly isAuthenticated?: boolean;
   /**
    * Sends a request in the highest version that both sides support. Calls `done` once, asynchronously, and with an
    * error if no response arrives in time. The caller may modify the records of the response.

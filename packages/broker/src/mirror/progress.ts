@@ -1,6 +1,7 @@
 /** Collects from the leaders how far the mirror partitions have come. */
 import { array, bool, errorCodes, int32, int64, string, uuid } from "@chronik/kafka-protocol";
 import { mapTasks, type Scope, type Task, wait } from "@chronik/wal/internal";
+import type { Finding } from "../finding.ts";
 import type { ReplicaServices } from "../partitions/index.ts";
 import { type PeerHandler, peerHandler, peerMessage, peerRequest, sendPeerRequest } from "../peers/index.ts";
 import { syncMetadata } from "./commit.ts";
@@ -8,6 +9,8 @@ import { attempt, MirrorError } from "./error.ts";
 import type { MirrorSource } from "./ports.ts";
 import type { RecordCopier } from "./records/record-copier.ts";
 import type { MirrorTopic } from "./settings.ts";
+
+const DAMAGE: readonly Finding["kind"][] = ["corruptReplica", "droppedRecords"];
 
 export interface PartitionProgress {
   readonly topicId: string;
@@ -25,6 +28,7 @@ export interface PartitionProgress {
 
 interface NodeProgress {
   readonly hasSource: boolean;
+  readonly damagedTopics: string[];
   readonly partitions: readonly PartitionProgress[];
 }
 
@@ -34,6 +38,8 @@ export interface Progress {
   of(topic: MirrorTopic, partition: number): PartitionProgress | undefined;
   /** The nodes whose configuration defines no source. */
   readonly nodesWithoutSource: readonly number[];
+  /** With `mustBeCurrent`, the topics with a corrupt replica or with records that a repair has dropped. */
+  readonly damagedTopics: readonly string[];
 }
 
 const MIRROR_PROGRESS = peerRequest(
@@ -44,6 +50,7 @@ const MIRROR_PROGRESS = peerRequest(
   }),
   peerMessage("MirrorProgressResponse", {
     hasSource: bool(),
+    damagedTopics: array({ of: string() }),
     partitions: array({
       of: {
         topicId: uuid(),
@@ -65,9 +72,16 @@ export class ProgressExchange {
   readonly #services: ReplicaServices;
   readonly #copier: RecordCopier;
   readonly #hasSource: boolean;
+  readonly #findings: () => Iterable<Finding>;
   #scope: Scope | null = null;
 
-  constructor(services: ReplicaServices, copier: RecordCopier, source: MirrorSource | undefined) {
+  constructor(
+    services: ReplicaServices,
+    copier: RecordCopier,
+    source: MirrorSource | undefined,
+    findings: () => Iterable<Finding>,
+  ) {
+    this.#findings = findings;
     this.#services = services;
     this.#copier = copier;
     this.#hasSource = source !== undefined;
@@ -113,13 +127,18 @@ export class ProgressExchange {
     return {
       of: ({ topicId }, partition) =>
         byEpoch.get(`${topicId} ${partition} ${topics.get(topicId)?.partitions[partition]?.leaderEpoch}`),
+      damagedTopics: [
+        ...new Set(reports.flatMap((report) => (report instanceof MirrorError ? [] : report.damagedTopics))),
+      ],
       nodesWithoutSource: nodes.filter((_, at) => "hasSource" in reports[at]! && !reports[at].hasSource),
     };
   }
 
   *#report(mustBeCurrent: boolean): Task<NodeProgress> {
     const isOutdated = mustBeCurrent && (yield* attempt(syncMetadata(this.#services))) instanceof MirrorError;
-    return { hasSource: this.#hasSource, partitions: isOutdated ? [] : this.local() };
+    const findings = mustBeCurrent ? [...this.#findings()] : [];
+    const damagedTopics = findings.flatMap(({ kind, topic }) => (DAMAGE.includes(kind) && topic !== null ? topic : []));
+    return { hasSource: this.#hasSource, damagedTopics, partitions: isOutdated ? [] : this.local() };
   }
 
   #ask(node: number, mustBeCurrent: boolean): Task<NodeProgress> {

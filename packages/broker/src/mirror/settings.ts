@@ -27,7 +27,7 @@ export interface MirrorSettings {
 /** A topic that is no longer copied, even if it is deleted here. */
 export interface PromotedTopic {
   readonly sourceTopicId: string;
-  /** By partition, where the copy ended; −1 if that is unknown. Empty once the source is no longer watched. */
+  /** By partition, where the copy ended; −1 if that is unknown. Empty for schemas from a registry's API. */
   readonly endOffsets: readonly number[];
   /** Whether the source has been seen beyond these offsets. */
   readonly hasLateWrites?: true;

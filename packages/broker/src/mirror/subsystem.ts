@@ -1,6 +1,7 @@
 import { type AnyApi, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { describeMirror, importUsers, promoteMirror, startMirror, stopMirror } from "@chronik/kafka-protocol/internal";
 import type { Scope, Task } from "@chronik/wal/internal";
+import type { Finding } from "../finding.ts";
 import type { ReplicaServices } from "../partitions/index.ts";
 import { type Handler, handler } from "../requests/index.ts";
 import type { Subsystem } from "../subsystem/index.ts";
@@ -8,7 +9,7 @@ import type { ControlContext } from "./control/context.ts";
 import { MirrorController } from "./control/mirror-controller.ts";
 import { addUsers } from "./control/users.ts";
 import { attempt, MirrorError } from "./error.ts";
-import { checkCopies, checkMirror, checkRounds } from "./findings.ts";
+import { checkCopies, checkMirror, checkMissingSource, checkRounds } from "./findings.ts";
 import type { MirrorSource } from "./ports.ts";
 import { ProgressExchange } from "./progress.ts";
 import { RecordCopier } from "./records/record-copier.ts";
@@ -21,6 +22,12 @@ export interface MirrorSubsystem extends Subsystem {
   summarize(): MirrorSummary | undefined;
 }
 
+export interface MirrorLinks extends Pick<ControlContext, "storeOffsets" | "schemaLog"> {
+  readonly source: MirrorSource | undefined;
+  /** Returns the findings of all subsystems of this node. */
+  readonly findings: () => Iterable<Finding>;
+}
+
 const NOT_CONTROLLER = new MirrorError("this node is not the controller", errorCodes.NOT_CONTROLLER);
 
 /**
@@ -29,13 +36,10 @@ const NOT_CONTROLLER = new MirrorError("this node is not the controller", errorC
  */
 export function mirrorSubsystem(
   services: ReplicaServices,
-  {
-    source,
-    ...links
-  }: { readonly source: MirrorSource | undefined } & Pick<ControlContext, "storeOffsets" | "schemaLog">,
+  { source, findings, ...links }: MirrorLinks,
 ): MirrorSubsystem {
   const copier = new RecordCopier(services, source);
-  const progress = new ProgressExchange(services, copier, source);
+  const progress = new ProgressExchange(services, copier, source, findings);
   let controller: MirrorController | null = null;
   let registered: Scope | null = null;
   let copying: { readonly scope: Scope; readonly clusterId: string } | null = null;
@@ -94,6 +98,7 @@ export function mirrorSubsystem(
       if (image.mirror === undefined) return;
       const nowMs = services.ports.clock.nowMs();
       yield* checkMirror(image);
+      if (source === undefined) yield* checkMissingSource(image, services.options.nodeId);
       yield* checkCopies(image, { nodeId: services.options.nodeId, nowMs }, progress.local(), copier.skipped.values());
       if (controller !== null) yield* checkRounds(image, nowMs, controller.state);
     },

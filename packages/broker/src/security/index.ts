@@ -1,7 +1,15 @@
 /** Authorization, the audit log, ACLs, SCRAM users and delegation tokens. */
 
 export { aclProblem } from "./authorization/acl-problems.ts";
-export { type Acl, describeAcl, writeAcl } from "./authorization/acls.ts";
+export {
+  type Acl,
+  ANY_RESOURCE,
+  describeAcl,
+  PATTERN,
+  RESOURCE_TYPE,
+  readAcl,
+  writeAcl,
+} from "./authorization/acls.ts";
 export { authorized, authorizerOf, hasAuthorizer } from "./authorization/authorized.ts";
 export {
   CLUSTER_OPERATIONS,

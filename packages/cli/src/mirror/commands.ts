@@ -18,7 +18,7 @@ export function addMirrorCommands(program: DocumentedCommand): DocumentedCommand
   clientCommand(mirror, "stop", { isDestructive: false })
     .description("Stop reading from the source; topics that were not promoted stay read-only")
     .option("--json", "Print one JSON object")
-    .detail("This also ends the check for late writes to promoted topics, and clears those that were reported.")
+    .detail("If no topic is read-only, this removes the mirror, and with it the reports of late writes to the source.")
     .example("Pause the mirror, or remove it after the promotion", "chronik mirror stop")
     .action(lazyAction("stopMirrorCommand"));
   return mirror;

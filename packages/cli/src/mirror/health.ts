@@ -10,6 +10,7 @@ export function isUnhealthy(topic: MirrorTopic): boolean {
   return topic.state === "failing" || topic.state === "stopped" || hasLateWrites(topic);
 }
 
-export function isHealthy({ state, topics, problems }: MirrorDescription): boolean {
-  return state !== "stopped" && problems.length === 0 && !topics.some(isUnhealthy);
+export function isHealthy({ state, topics, problems, lateCheckFailure }: MirrorDescription): boolean {
+  if (state === "stopped" || state === "none" || lateCheckFailure !== null) return false;
+  return problems.length === 0 && !topics.some(isUnhealthy);
 }

@@ -129,7 +129,8 @@ async function promoteForced(promotion: Promotion): Promise<number> {
   const response = await promoteMirror(cluster, request);
   // A repeated request finds the topics promoted, and no longer has their lag.
   const known = response.topics.length === 0 ? { ...response, topics: planned.topics } : response;
-  return report(promotion, known, ["At the promotion:", ...lossLines(mirror, known)]);
+  // With --yes, no time has passed since the preview.
+  return report(promotion, known, flags.yes ? [] : ["At the promotion:", ...lossLines(mirror, known)]);
 }
 
 function lossLines({ settings }: MirrorDescription, { topics, offsetsAgeMs }: MirrorPromotion): string[] {
@@ -167,9 +168,7 @@ function report(
   const steps = [
     "Start the clients of these topics against this cluster.",
     "Run chronik mirror status, which reports records that are still written to the source.",
-    flags.all
-      ? "Run chronik mirror stop when the source is retired."
-      : "Finish with chronik mirror promote --all, and run chronik mirror stop when the source is retired.",
+    ...(flags.all ? ["Run chronik mirror stop when the source is retired."] : []),
   ];
   const outcome = flags.dryRun
     ? [`would promote ${subject}`, DRY_RUN]

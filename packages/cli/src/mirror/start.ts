@@ -2,6 +2,7 @@ import { describeMirror, type MirrorPlan, type StartMirrorRequest, startMirror }
 import { counted } from "@chronik/common";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { DRY_RUN } from "../destructive-change.ts";
+import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
 import { type CommandFlags, withCluster } from "../with-cluster.ts";
 import { countTopics, field, listNames, type MirrorSettings, section, settingLines, toJson } from "./lines.ts";
@@ -44,6 +45,9 @@ export async function startMirrorCommand(flags: StartMirrorFlags, output: Output
     if (!flags.json) for (const line of planLines(plan, previousSettings)) output.line(line);
     if (plan.obstacles.length > 0) return reject(plan);
     if (!flags.json) output.line("");
+    if (previousSettings?.keepsRecords && !plan.settings.keepsRecords) {
+      note("warning: the records that this cluster has kept, and that the source no longer has, will be deleted");
+    }
     if (flags.dryRun) return finish(plan, `would${verb}`, [DRY_RUN]);
     output.flush?.();
     await confirm(`${verb} the mirror of cluster ${plan.settings.sourceClusterId}?`, flags);

@@ -11,8 +11,11 @@ export function stopMirrorCommand(flags: CommandFlags, output: Output): Promise<
     const { state, topics } = await describeMirror(cluster);
     const { readOnlyTopicCount } = await stopMirror(cluster);
     const names = topics.filter((topic) => topic.state !== "promoted").map(({ name }) => name);
-    // The cluster forgets these, so this is their last report.
-    const lateWrites = topics.filter(hasLateWrites).map(({ name, reason }) => ({ name, reason }));
+    // The cluster forgets these with the mirror, so this is their last report.
+    const lateWrites = (readOnlyTopicCount > 0 ? [] : topics.filter(hasLateWrites)).map(({ name, reason }) => ({
+      name,
+      reason,
+    }));
     const readOnly = [
       `stopped the mirror; ${counted(readOnlyTopicCount, "topic")} will stay read-only${names.length > 0 ? ":" : ""} ${listNames(names)}`,
       "To resume it, run chronik mirror start. To make topics writable as they are, run chronik mirror promote --force.",

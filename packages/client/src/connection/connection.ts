@@ -111,6 +111,11 @@ export class Connection {
     return this.#end === null && !this.#isRetired && nodeClock.monotonicMs() < this.#endsAtMs;
   }
 
+  /** Whether the client has credentials, for SASL or as a certificate. */
+  get hasCredentials(): boolean {
+    return this.#settings.sasl !== null || this.#settings.tls?.presentsCertificate === true;
+  }
+
   get isClosed(): boolean {
     return this.#end !== null;
   }

@@ -123,6 +123,24 @@ it.each([
   expect(rig.values("table").includes("")).toBe(state === "following");
 });
 
+it("a topic stops if the source began to compact it during an outage, and has removed a tombstone", () => {
+  const topicDefaults = { ...defaultOptions(1).topicDefaults, segmentBytes: 1024 };
+  const rig = new TestRig({ source: { broker: { topicDefaults } } });
+  rig.create("table", { "delete.retention.ms": "3000", "min.cleanable.dirty.ratio": "0" });
+  rig.write("table", [{ key: "deleted", value: "old" }]);
+  rig.mirror();
+  rig.stop();
+  rig.succeed(() => rig.source.configure("table", "cleanup.policy", "compact"));
+  rig.write("table", [{ key: "deleted", value: null }]);
+  for (let count = 0; count < 10; count++) {
+    rig.write("table", [{ key: "filler", value: "new", bytesMin: 600 }]);
+    rig.runFor(2000);
+  }
+  expect(rig.values("table", "source")).not.toContain("");
+  rig.mirror();
+  expect(rig.status("table")).toMatchObject(stopped("tombstones"));
+});
+
 it("a recovered quorum stops its mirror topics, which its lost part may have promoted", () => {
   const rig = new TestRig({ target: THREE_NODES });
   rig.create("orders");

@@ -12,7 +12,7 @@ test.each([
   ["1h", 6_400_000],
   ["100w", 0],
   [new Date(5), 5],
-  [7, 7],
+  [1_700_000_000_000, 1_700_000_000_000],
   ["1970-01-01T00:00:01Z", 1000],
 ])("since %j is a time", (since, sinceMs) => {
   using _ = vi.spyOn(Date, "now").mockReturnValue(10_000_000);
@@ -29,6 +29,7 @@ test.each([
   [{ topics: "orders" }, "from.topics must list"],
   [{ since: "yesterday" }, 'from.since must be a duration like "1h"'],
   [{ since: new Date(Number.NaN) }, "from.since must be"],
+  [{ since: 3_600_000 }, "lies before 1974"],
   [{ maxBytes: "1GB" }, "from.maxBytes must be an integer"],
   [{ commandConfig: { password: "secret" } }, /^from.commandConfig must be the path of a [\w ]+$/],
   [{ ssl: true }, "set from.commandConfig"],

@@ -8,6 +8,7 @@ import type { ClusterSource, KafkaOptions } from "../types.ts";
 export const MIRROR_SERVERS = "chronik.mirror.bootstrap.servers";
 export const MIRROR_FILE = "chronik.mirror.command.config";
 
+const TIMESTAMP_MIN = 100_000_000_000;
 const BYTES_MAX_DEFAULT = 256 * 1024 * 1024;
 
 /** A validated {@link ClusterSource}, with its defaults. */
@@ -39,7 +40,7 @@ export function resolveCopyOptions(from: ClusterSource, configs: KafkaOptions["c
   if (conflict !== undefined) throw invalid(`from.brokers cannot be combined with ${conflict} in configs; remove one`);
   const { topics, since, commandConfig, maxBytes = BYTES_MAX_DEFAULT } = from;
   if (!isListOfNames(topics)) {
-    throw invalid(`from.topics must list the topics to copy, like ["orders", "billing.*"]; not ${formatValue(topics)}`);
+    throw invalid(`from.topics must list the topics to copy, like ["orders", "billing-*"]; not ${formatValue(topics)}`);
   }
   if (commandConfig !== undefined && (typeof commandConfig !== "string" || commandConfig.trim() === "")) {
     throw invalid("from.commandConfig must be the path of a Kafka client properties file");
@@ -70,6 +71,9 @@ function brokersOf(brokers: ClusterSource["brokers"]): string {
 }
 
 function sinceMsOf(since: NonNullable<ClusterSource["since"]>): number {
+  if (typeof since === "number" && since > 0 && since < TIMESTAMP_MIN) {
+    throw invalid(`from.since is ${since}, which as a timestamp lies before 1974; write a duration like "1h"`);
+  }
   const ageMs = typeof since === "string" ? parseDuration(since) : null;
   const timeMs = ageMs === null ? timeOf("from.since", since, 'a duration like "1h", a Date') : Date.now() - ageMs;
   // Kafka gives negative timestamps special meanings.

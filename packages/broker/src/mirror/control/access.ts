@@ -2,9 +2,18 @@
 import { describeAcls, describeClientQuotas, errorCodes } from "@chronik/kafka-protocol";
 import type { Task } from "@chronik/wal/internal";
 import { validateAlteration } from "../../controller/index.ts";
-import { type AccessChange, type MetadataImage, mirroredKeys } from "../../metadata/index.ts";
-import { aclProblem, describeAcl, hasAuthorizer, writeAcl } from "../../security/index.ts";
+import { type AccessChange, type MetadataImage, mirroredKeys, requireCredentials } from "../../metadata/index.ts";
+import {
+  type Acl,
+  ANY_RESOURCE,
+  aclProblem,
+  describeAcl,
+  hasAuthorizer,
+  readAcl,
+  writeAcl,
+} from "../../security/index.ts";
 import { errorName } from "../error.ts";
+import { appliesToAny } from "./acl-scope.ts";
 import type { ControlContext } from "./context.ts";
 
 /** A little less than the limit of a metadata command. */
@@ -32,10 +41,16 @@ export interface AccessPlan {
 export const NO_ACCESS_PLAN: AccessPlan = { count: 0, changes: [], problem: null, notes: [] };
 
 /** A grant without the denial that limits it would let someone in, so the ACLs are copied together or not at all. */
-export function* planAcls({ client, services }: ControlContext): Task<AccessPlan> {
+export function* planAcls(
+  { client, services }: ControlContext,
+  topics: Readonly<Record<"copied" | "promoted", readonly string[]>>,
+): Task<AccessPlan> {
   const fail = (problem: string) => ({ ...NO_ACCESS_PLAN, problem: `${problem}, or pass --skip acls` });
   const { errorCode, resources } = yield* client.request(null, describeAcls, ALL_ACLS);
-  if (errorCode === errorCodes.SECURITY_DISABLED) return NO_ACCESS_PLAN;
+  if (errorCode === errorCodes.SECURITY_DISABLED) {
+    if (!client.isAuthenticated || requireCredentials(services.image())) return NO_ACCESS_PLAN;
+    return fail("the source needs credentials, but any client of this cluster could read the copy; require them here");
+  }
   if (errorCode !== errorCodes.NONE) {
     return fail(`cannot read the source's ACLs (${errorName(errorCode)}); grant Describe on its cluster`);
   }
@@ -53,14 +68,21 @@ export function* planAcls({ client, services }: ControlContext): Task<AccessPlan
   const image = services.image();
   const wanted = new Map(acls.map((acl) => [writeAcl(acl), ""]));
   const copied = new Set(mirroredKeys(image, "acls"));
-  const ownCount = [...image.access.acls.keys()].filter((key) => !wanted.has(key) && !copied.has(key)).length;
+  const own = [...image.access.acls.keys()].filter((key) => !wanted.has(key) && !copied.has(key));
   const notes = ["super.users and other settings of the source's brokers are not copied"];
-  if (ownCount > 0)
-    notes.push(`the ACLs that only this cluster has (${ownCount}) stay, and apply to the copied topics too`);
+  if (own.length > 0)
+    notes.push(`the ACLs that only this cluster has (${own.length}) stay, and apply to the copied topics too`);
   if (services.config.options.acls?.allowsEveryoneWithoutAcl) {
-    notes.push("this cluster has allow.everyone.if.no.acl.found=true, so anyone can read a copied topic without ACLs");
+    const all = [...acls, ...own.map(readAcl)];
+    if (topics.copied.some((topic) => !all.some(appliesToAny([topic])))) {
+      const cause = "some topics have no ACL, and with allow.everyone.if.no.acl.found=true anyone could read them here";
+      return fail(`${cause}; remove that setting, or add an ACL for all topics here`);
+    }
   }
-  const changes = changesTo(image, "acls", wanted);
+  // An operator may close a promoted topic at the source, which must not close it here.
+  const [isOfPromoted, isOfCopied] = [appliesToAny(topics.promoted), appliesToAny(topics.copied)];
+  const isFollowed = (acl: Acl) => !isOfPromoted(acl) || isOfCopied(acl) || acl.resourceName === ANY_RESOURCE;
+  const changes = changesTo(image, "acls", wanted).filter(({ key }) => isFollowed(readAcl(key)));
   if (changes.reduce((sum, { key }) => sum + new TextEncoder().encode(key).length + 10, 0) > CHANGES_BYTES_MAX) {
     return fail(`${changes.length} ACLs are more than one change can hold; replace some with prefixed ones`);
   }

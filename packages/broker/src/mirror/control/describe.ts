@@ -30,7 +30,7 @@ export function* describe(
     const lag = isFetched(mirror) ? totalLag(reports) : schemasLag;
     const described = { name, partitionCount: partitions.length, ...lag };
     const reason = mirror.stopReason ?? (settings.state === "stopped" ? "chronik mirror stop was run" : null);
-    if (reason !== null) return { ...described, state: "stopped", reason };
+    if (reason !== null) return { ...described, lagOffsets: -1, state: "stopped", reason };
     if (!isFetched(mirror)) {
       return {
         ...described,
@@ -53,7 +53,7 @@ export function* describe(
   const lasting = obstacle !== null && nowMs - obstacle.sinceMs >= FAILING_MS_MIN ? [obstacle] : [];
   const delays = lasting.map(({ topic, message }) => ({
     topic,
-    message: `offsets and settings are delayed: ${message}`,
+    message: `group offsets are delayed: ${message}`,
   }));
   return {
     state: settings.state,

@@ -32,6 +32,8 @@ export class FollowerState {
   schemasFailure: string | null = null;
   /** By promoted topic, the ranges of offsets that the source has beyond the copy. */
   lateRanges: ReadonlyMap<string, readonly string[]> = new Map();
+  /** When a planned promotion last found new records at the source, and the ends of the logs since, if it has read them. */
+  written: { readonly atMs: number; readonly ends: string | null } = { atMs: Number.NEGATIVE_INFINITY, ends: null };
   /** Why the last search for those was incomplete. */
   lateCheckFailure: string | null = null;
 }

@@ -7,9 +7,9 @@ import type { Task } from "@chronik/wal/internal";
 import { commitEntries } from "../commit.ts";
 import { MirrorError } from "../error.ts";
 import { isSelected, type MirrorSettings, promotedEntry, promotedTopics } from "../settings.ts";
+import { isScheduleTopic, readConfigs } from "../source/configs.ts";
 import { LATEST, nameOf, partitionsOf, readOffsets, type SourceTopic } from "../source/offsets.ts";
 import type { ControlContext } from "./context.ts";
-import { isScheduleTopic, readConfigs } from "./topics.ts";
 
 export interface LateWrites {
   /** By topic, the missing offsets of each partition. */
@@ -59,6 +59,9 @@ function* selectUncopied(
   topics: SourceTopic[],
 ): Task<SourceTopic[]> {
   const selected = topics.filter(({ name }) => isSelected(settings, name!));
-  const described = yield* readConfigs(context, selected);
+  const described = yield* readConfigs(
+    context.client,
+    selected.map(({ name }) => name!),
+  );
   return selected.filter(({ name }) => !isScheduleTopic(described.get(name!)));
 }

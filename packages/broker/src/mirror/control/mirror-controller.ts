@@ -4,13 +4,13 @@ import { type Scope, type Task, TaskSlot } from "@chronik/wal/internal";
 import { syncMetadata } from "../commit.ts";
 import { invalid, MirrorError } from "../error.ts";
 import type { MirrorSource } from "../ports.ts";
-import { expectedSettings, settingsOf } from "../settings.ts";
+import { expectedSettings, mirrorTopics, settingsOf } from "../settings.ts";
 import { SourceClient } from "../source/source-client.ts";
 import type { ControlContext } from "./context.ts";
 import { ageOf, describe } from "./describe.ts";
 import { Follower, FollowerState } from "./follower.ts";
 import { promote } from "./promote.ts";
-import { resumedSettings, start, stop } from "./start.ts";
+import { start, stop } from "./start.ts";
 
 export type MirrorControllerInit = Omit<ControlContext, "client"> & {
   readonly source: MirrorSource | undefined;
@@ -54,8 +54,9 @@ export class MirrorController {
 
   *start(request: RequestOf<typeof startMirror>): Task<ResponseInputOf<typeof startMirror>> {
     const { image } = this.#init.services;
-    const run = () =>
-      this.#withClient(resumedSettings(image())?.sourceClusterId ?? null, (each) => start(each, request));
+    // Without read-only topics, the mirror can change to another source.
+    const clusterId = () => (mirrorTopics(image()).length > 0 ? settingsOf(image())!.sourceClusterId : null);
+    const run = () => this.#withClient(clusterId(), (each) => start(each, request));
     if (request.dryRun) return yield* run();
     const response = yield* this.#change(run);
     if (response.isStarted)
@@ -68,7 +69,7 @@ export class MirrorController {
     const response = yield* this.#change(() => {
       const settings = settingsOf(image());
       if (settings === null) throw invalid("this cluster has no mirror");
-      return this.#withClient(settings.sourceClusterId, (context) => promote(context, settings, request));
+      return this.#withClient(settings.sourceClusterId, (context) => promote(context, settings, request, this.state));
     });
     if (settingsOf(image())?.state === "promoted" && response.topics !== undefined) this.state.completeAtMs = null;
     return { offsetsAgeMs: ageOf(this.state.offsetsAtMs, ports.clock.nowMs()), ...response };

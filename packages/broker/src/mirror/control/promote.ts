@@ -20,12 +20,17 @@ import {
 import { NO_GROUPS, readGroups, type SourceGroup } from "../source/groups.ts";
 import { LATEST, nameOf, readOffsets } from "../source/offsets.ts";
 import { type ControlContext, listOf, type Problem } from "./context.ts";
-import { applyPlan, findOmissions, readPlan } from "./plan.ts";
+import type { FollowerState } from "./follower.ts";
+import { findOmissions } from "./omissions.ts";
+import { applyPlan, readPlan } from "./plan.ts";
 import { copySchemas, countSkippedIds } from "./schemas.ts";
 import { findLaggard, type Publication, publishOffsets, type Snapshot, takeSnapshot } from "./snapshot.ts";
 
 /** The source must stay unchanged for this long. */
 const STILL_MS = 1000;
+/** Once producers have been seen, they must be silent for longer, because a slow one may only be between two writes. */
+const SILENCE_MS = 10_000;
+const PRODUCERS = "producers still write at the source";
 /** How long one request waits for the copy to catch up. */
 const CATCH_UP_MS = 5000;
 const CHECK_MS = 100;
@@ -33,7 +38,12 @@ const CHECK_MS = 100;
 type Request = RequestOf<typeof promoteMirror>;
 type Response = ResponseInputOf<typeof promoteMirror>;
 
-export function* promote(context: ControlContext, settings: MirrorSettings, request: Request): Task<Response> {
+export function* promote(
+  context: ControlContext,
+  settings: MirrorSettings,
+  request: Request,
+  state: FollowerState,
+): Task<Response> {
   const image = context.services.image();
   const [promoted, readOnly] = [[...promotedTopics(image).keys()], mirrorTopics(image).map(({ name }) => name)];
   const unknown = request.topics?.find(
@@ -44,7 +54,7 @@ export function* promote(context: ControlContext, settings: MirrorSettings, requ
     request.topics?.some((pattern) => matchesPattern(pattern, name)) ?? true;
   const isDone = !mirrorTopics(image).some(includes) && (request.topics !== null || settings.state === "promoted");
   if (isDone) return { notes: ["the topics have already been promoted"] };
-  const promotion = { context, settings, request, includes, expected: expectedSettings(image) };
+  const promotion = { context, settings, request, state, includes, expected: expectedSettings(image) };
   return yield* request.force ? promoteForced(promotion) : promotePlanned(promotion);
 }
 
@@ -52,13 +62,14 @@ interface Promotion {
   readonly context: ControlContext;
   readonly settings: MirrorSettings;
   readonly request: Request;
+  readonly state: FollowerState;
   readonly includes: (topic: { readonly name: string }) => boolean;
   readonly expected: string;
 }
 
 /** Promotes the topics if the source is still, and if this cluster has all of their records and offsets. */
 function* promotePlanned(promotion: Promotion): Task<Response> {
-  const { context, settings, request, includes, expected } = promotion;
+  const { context, settings, request, state, includes, expected } = promotion;
   const { clock } = context.services.ports;
   const force = "or pass --force to promote what has been copied";
   if (settings.state !== "following")
@@ -72,6 +83,10 @@ function* promotePlanned(promotion: Promotion): Task<Response> {
     const message = `the mirror of ${name} has stopped: ${mirror.stopReason}; delete the topic here, ${force}`;
     if (mirror.stopReason !== undefined) problems.push({ topic: name, message });
   }
+  for (const topic of (yield* context.progress.collect({ mustBeCurrent: true })).damagedTopics) {
+    const message = `the copy of ${topic} is corrupt or lacks records; see chronik status, delete the topic to copy it again, ${force}`;
+    problems.push({ topic, message });
+  }
   rejectProblems(promotion, problems);
   const offline = plan.source.topics
     .find(({ name }) => name === OFFSETS_TOPIC)
@@ -84,6 +99,14 @@ function* promotePlanned(promotion: Promotion): Task<Response> {
   const publication = yield* catchUp(promotion, snapshot, startMs);
   yield* sleep(Math.max(0, Math.ceil(stillSinceMs + STILL_MS - clock.monotonicMs())));
   let waitsFor = yield* findActivity(promotion, snapshot);
+  const ends = JSON.stringify(topics.map(({ topicId }) => snapshot.ends.get(topicId)));
+  const isRecent = clock.monotonicMs() - state.written.atMs < SILENCE_MS;
+  if (waitsFor.some((reason) => reason.startsWith(PRODUCERS)))
+    state.written = { atMs: clock.monotonicMs(), ends: null };
+  else if (isRecent && (state.written.ends ?? ends) !== ends) state.written = { atMs: clock.monotonicMs(), ends };
+  else if (isRecent) state.written = { ...state.written, ends };
+  if (isRecent && waitsFor.length === 0)
+    waitsFor = [`producers wrote at the source within the last ${SILENCE_MS / 1000} s`];
   // A registry is read only once the source is still, and that can take long enough for the source to change again.
   const schemaNotes = waitsFor.length === 0 && includes({ name: SCHEMAS_TOPIC }) ? yield* copySchemas(context) : null;
   if (schemaNotes !== null) waitsFor = yield* findActivity(promotion, snapshot);
@@ -155,8 +178,7 @@ function* findActivity({ context, settings, includes }: Promotion, snapshot: Sna
   for (const [at, source] of partitions.entries()) {
     const failure = [stable[at], latest[at]].find((offset) => offset instanceof MirrorError);
     if (failure !== undefined) add(`cannot read the end of a partition (${failure.message})`, nameOf(source));
-    else if (latest[at] !== ends.get(source.topic)?.[source.partition])
-      add("producers still write at the source", source.topic);
+    else if (latest[at] !== ends.get(source.topic)?.[source.partition]) add(PRODUCERS, source.topic);
     else if (stable[at] !== latest[at]) add("transactions are open at the source", source.topic);
   }
   const offsetsOf = ({ offsets }: SourceGroup) => [...offsets].filter(([topic]) => ends.has(topic)).sort();
@@ -193,7 +215,11 @@ function* promoteForced(promotion: Promotion): Task<Response> {
   if (!request.dryRun) yield* finish(promotion, topics, ends, schemaIds);
   const stopped = topics.filter(({ mirror }) => mirror.stopReason !== undefined && mirror.stopReason !== reason);
   return {
-    topics: topics.map(({ name }, at) => ({ name, ...totalLag(reports[at]!) })),
+    topics: topics.map(({ name }, at) => ({
+      name,
+      ...totalLag(reports[at]!),
+      ...(stopped.includes(topics[at]!) && { lagOffsets: -1 }),
+    })),
     notes: stopped.map(({ name, mirror }) => `the mirror of ${name} had stopped: ${mirror.stopReason}`),
   };
 }

@@ -85,6 +85,7 @@ export function findLaggard(
       if (highWatermark >= endOffset && isConfirmed) continue;
       const name = nameOf({ topic: topic.name, partition });
       let message = `${name} has been copied up to offset ${highWatermark} of ${endOffset}`;
+      if (!problem) message += ", and is catching up or waits for an open transaction";
       if (highWatermark < 0) message = `${name} has no leader in this cluster that responds`;
       else if (highWatermark >= endOffset) message = `the source has not yet confirmed the copy of ${name}`;
       return { topic: topic.name, message: problem ? `${message}: ${problem}` : message };

@@ -1,6 +1,7 @@
 /** Starts, changes and stops a mirror. */
 import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
 import {
+  describeMirror,
   MIRROR_PARTS,
   type MirrorPart,
   matchesPattern,
@@ -8,10 +9,10 @@ import {
   type stopMirror,
 } from "@chronik/kafka-protocol/internal";
 import type { Task } from "@chronik/wal/internal";
-import { LEVELS, type MetadataImage, topicNamed } from "../../metadata/index.ts";
+import { LEVELS, topicNamed } from "../../metadata/index.ts";
 import type { ReplicaServices } from "../../partitions/index.ts";
 import { commit } from "../commit.ts";
-import { invalid, MirrorError } from "../error.ts";
+import { attempt, invalid, MirrorError } from "../error.ts";
 import {
   expectedSettings,
   type MirrorSettings,
@@ -22,7 +23,8 @@ import {
   settingsOf,
 } from "../settings.ts";
 import { type ControlContext, listOf } from "./context.ts";
-import { findOmissions, readPlan } from "./plan.ts";
+import { findOmissions } from "./omissions.ts";
+import { readPlan } from "./plan.ts";
 import { checkRegistry } from "./schemas.ts";
 
 type Request = RequestOf<typeof startMirror>;
@@ -38,26 +40,33 @@ const DEFAULTS = {
 const PATTERN = /^[\w.*-]{1,249}$/;
 const NO_CHANGE = { kind: "alterMirror", replace: false, promoted: [], skippedSchemaIds: 0 } as const;
 
-/** Returns the settings that a new start changes, or null if it begins a new mirror. */
-export function resumedSettings(image: MetadataImage): MirrorSettings | null {
-  const settings = settingsOf(image);
-  return settings?.state === "promoted" ? null : settings;
-}
-
 export function* start(context: ControlContext, request: Request): Task<ResponseInputOf<typeof startMirror>> {
   const { client, services } = context;
   const image = services.image();
   if (image.featureLevel < LEVELS.safeDefaults) {
     throw invalid("a mirror needs this version on every node, and a finalized upgrade; see chronik features");
   }
-  const previous = resumedSettings(image);
-  const wanted = withChanges(previous ?? DEFAULTS, request);
-  const { clusterId, brokers } = yield* client.describe([]);
+  const known = settingsOf(image);
+  const resumed = known?.state === "promoted" ? null : known;
+  const wanted = withChanges(resumed ?? DEFAULTS, request);
+  const { clusterId, brokers, controllerId } = yield* client.describe([]);
+  const previous = resumed?.sourceClusterId === clusterId ? resumed : null;
   const own = [...image.nodes.values()].flatMap(({ endpoints }) =>
     endpoints.map(({ host, port }) => `${host}:${port}`),
   );
   if (clusterId === services.options.clusterId && brokers.every(({ host, port }) => own.includes(`${host}:${port}`))) {
     throw invalid("the source is this cluster itself; correct chronik.mirror.bootstrap.servers");
+  }
+  // Apache Kafka does not know the request.
+  const reverse = yield* attempt(client.request(controllerId, describeMirror, {}));
+  if (
+    !(reverse instanceof MirrorError) &&
+    reverse.state === "following" &&
+    reverse.settings.sourceClusterId === services.options.clusterId
+  ) {
+    throw invalid(
+      "the source mirrors this cluster, so deleted topics and ACLs would come back; promote its topics first",
+    );
   }
   const settings: MirrorSettings = { ...wanted, state: "following", sourceClusterId: clusterId ?? "" };
   // A promoted topic that was deleted here is copied again, and so is every topic in a new mirror.
@@ -98,19 +107,15 @@ export function* start(context: ControlContext, request: Request): Task<Response
   };
 }
 
-/** Stops the copying, and acknowledges the late writes. Without read-only topics, nothing of the mirror remains. */
+/** Stops the copying. Without read-only topics, nothing of the mirror remains. */
 export function* stop(services: ReplicaServices): Task<ResponseInputOf<typeof stopMirror>> {
   const image = services.image();
   const settings = settingsOf(image);
   const readOnlyTopicCount = mirrorTopics(image).length;
   if (settings === null) return { readOnlyTopicCount };
-  const late = [...promotedTopics(image)].filter(([, { hasLateWrites }]) => hasLateWrites);
-  const kept = [
-    settingsEntry({ ...settings, state: "stopped" }),
-    ...late.map(([name, { sourceTopicId }]) => promotedEntry(name, { sourceTopicId, endOffsets: [] })),
-  ];
   const replace = readOnlyTopicCount === 0;
-  yield* commit(services, { ...NO_CHANGE, expected: expectedSettings(image), replace, entries: replace ? [] : kept });
+  const entries = replace ? [] : [settingsEntry({ ...settings, state: "stopped" })];
+  yield* commit(services, { ...NO_CHANGE, expected: expectedSettings(image), replace, entries });
   services.ports.logger.info("the mirror was stopped", { readOnlyTopicCount });
   return { readOnlyTopicCount };
 }

@@ -1,14 +1,7 @@
 /** Plans the creation of the mirror topics, and the changes that keep them like their sources. */
-import {
-  describeConfigs,
-  errorCodes,
-  type MetadataResponse,
-  type ResponseOf,
-  ZERO_UUID,
-} from "@chronik/kafka-protocol";
-import { RECORD_TOPIC_CONFIGS, SCHEDULE_SOURCE, SCHEDULE_TARGET } from "@chronik/kafka-protocol/internal";
+import { errorCodes, type MetadataResponse, ZERO_UUID } from "@chronik/kafka-protocol";
+import { RECORD_TOPIC_CONFIGS, SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import { mapTasks, type Task } from "@chronik/wal/internal";
-import { CONFIG_RESOURCE } from "../../config/index.ts";
 import {
   isCoordinatorTopic,
   type MetadataCommand,
@@ -20,18 +13,17 @@ import {
 } from "../../metadata/index.ts";
 import { attempt, errorName, MirrorError } from "../error.ts";
 import { followedTopics, isSelected, type MirrorSettings, type MirrorTopic, promotedTopics } from "../settings.ts";
+import { type DescribedConfigs, isScheduleTopic, readConfigs } from "../source/configs.ts";
 import type { SourceTopic } from "../source/offsets.ts";
 import { type ControlContext, listOf, type Problem } from "./context.ts";
 import { findIdConflict, registryTopicCommand } from "./schemas.ts";
 
-const TOPICS_PER_REQUEST = 200;
 /** The value of `configSource` for a topic's own configuration. */
 const TOPIC_OVERRIDE = 1;
 /** They determine how soon retention and compaction act. Their defaults suit the source's disks, and are not copied. */
 const SEGMENT_CONFIGS = ["segment.bytes", "segment.ms"];
 const MIN_IN_SYNC = "min.insync.replicas";
 
-type DescribedConfigs = ResponseOf<typeof describeConfigs>["results"][number];
 type Config = { readonly name: string; readonly value: string };
 
 export interface PlannedTopic {
@@ -65,7 +57,10 @@ export function* planTopics(
     return !promoted.has(name) && isSelected(settings, name);
   });
   wanted.sort((one, other) => (one.name < other.name ? -1 : 1));
-  const described = yield* readConfigs(context, wanted);
+  const described = yield* readConfigs(
+    context.client,
+    wanted.map(({ name }) => name),
+  );
   const topics: PlannedTopic[] = [];
   const schedules: string[] = [];
   const uncopied = new Map<string, string[]>();
@@ -89,25 +84,6 @@ export function* planTopics(
   const present = new Set(source.topics.map(({ topicId }) => topicId));
   const missing = followedTopics(image).filter(({ mirror }) => !present.has(mirror.sourceTopicId));
   return { topics, deletions: yield* confirmDeletions(context, missing), problems, notes };
-}
-
-export function isScheduleTopic(described: DescribedConfigs | undefined): boolean {
-  return described?.configs.some(({ name, value }) => name === SCHEDULE_TARGET && value) ?? false;
-}
-
-export function* readConfigs(
-  { client }: ControlContext,
-  topics: readonly SourceTopic[],
-): Task<Map<string, DescribedConfigs>> {
-  const described = new Map<string, DescribedConfigs>();
-  for (let at = 0; at < topics.length; at += TOPICS_PER_REQUEST) {
-    const resources = topics.slice(at, at + TOPICS_PER_REQUEST).map(({ name }) => {
-      return { resourceType: CONFIG_RESOURCE.topic, resourceName: name!, configurationKeys: null };
-    });
-    const { results } = yield* client.request(null, describeConfigs, { resources });
-    for (const result of results) described.set(result.resourceName, result);
-  }
-  return described;
 }
 
 /** Returns the command and the names of the topic's own settings that are left out, or else why it cannot be copied. */

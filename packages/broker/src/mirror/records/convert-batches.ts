@@ -78,7 +78,8 @@ export function convertBatches(fetched: FetchedRecords): ConvertedBatches {
     sourceEpoch = Math.max(sourceEpoch, header.partitionLeaderEpoch);
     read = endOffsetOf(header);
     if (!isKept) {
-      timestamp = Math.max(timestamp, header.maxTimestamp);
+      // `last-batch.ts` recognizes the last replaced batch by it.
+      timestamp = header.maxTimestamp;
       continue;
     }
     if (covered < header.baseOffset) batches.push(...placeholders(covered, header.baseOffset, timestamp));

@@ -70,7 +70,7 @@ function* fetchOnce(
     const position = copy.nextFetch();
     asked.set(`${topicId} ${partition}`, { copy, position });
     if (topics.at(-1)?.topicId !== topicId) topics.push({ topicId, partitions: [] });
-    const { fetchOffset, lastFetchedEpoch, source } = position;
+    const { requestedOffset: fetchOffset, lastFetchedEpoch, source } = position;
     const currentLeaderEpoch = source.leaderEpoch;
     const wanted = {
       partition,

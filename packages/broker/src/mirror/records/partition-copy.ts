@@ -1,9 +1,10 @@
-import { errorCodes, type FetchResponse } from "@chronik/kafka-protocol";
+import { type BatchHeader, errorCodes, type FetchResponse, readBatchHeader } from "@chronik/kafka-protocol";
 import type { MirrorPosition, TopicMirror } from "../../metadata/index.ts";
-import { appendCopies, type Batch, inRuns, type Partition } from "../../partitions/index.ts";
+import { appendCopies, type Batch, endOffsetOf, inRuns, type Partition } from "../../partitions/index.ts";
 import { errorName } from "../error.ts";
 import type { SourcePartition } from "../source/offsets.ts";
 import { convertBatches, placeholders } from "./convert-batches.ts";
+import { differs } from "./last-batch.ts";
 
 const RETRY_MS_MIN = 100;
 const RETRY_MS_MAX = 5000;
@@ -27,7 +28,12 @@ export interface CopyHost {
 /** What a fetch has asked for. */
 export interface FetchPosition {
   readonly source: SourcePartition;
+  /** The first offset to copy. */
   readonly fetchOffset: number;
+  /** The last copied batch, if it has yet to be compared with the source's. */
+  readonly lastBatch: BatchHeader | null;
+  /** The offset to request. For that comparison, it is one lower. */
+  readonly requestedOffset: number;
   readonly lastFetchedEpoch: number;
   readonly logEndOffset: number;
   readonly atMs: number;
@@ -62,6 +68,10 @@ export class PartitionCopy {
   sourceEndOffset = -1;
   /** Everything that the source had at this time is committed here. Null until that is known for some time. */
   currentAtMs: number | null = null;
+  /** The last batch of the log, from a reconnection until it has been compared with the source's. */
+  unconfirmedBatch: BatchHeader | null = null;
+  /** The source's `delete.retention.ms` at the last reconnection, if it compacted the topic then. */
+  sourceDeleteRetentionMs: number = Number.POSITIVE_INFINITY;
   readonly #host: CopyHost;
   readonly #previousSourceEpoch: number;
   #sourceEpoch: number;
@@ -74,6 +84,7 @@ export class PartitionCopy {
   #retryAtMs = 0;
   #uncommitted = 0;
   #isDeleting = false;
+  #isSourceBehind = false;
 
   /** @param startsLate Whether the copy begins at a timestamp instead of the source's first offset. */
   constructor(partition: Partition, host: CopyHost, startsLate: boolean) {
@@ -128,11 +139,11 @@ export class PartitionCopy {
     const wasRejected = this.lookup === "rejected";
     this.lookup = null;
     if (wasRejected && offset < logEndOffset) {
-      this.stopReason = `the source has lost or replaced records before offset ${logEndOffset}, which were already copied`;
+      this.stopReason = describeLoss(logEndOffset);
     } else if (wasRejected && offset === this.#startOffset)
       this.fail(`the source rejects its own first offset, ${offset}`);
     else if (offset > Math.max(logEndOffset, this.#startOffset) && logEndOffset > 0 && !isRepartition(this.partition)) {
-      if (this.#host.mirrorOf(this.partition)?.keepsRecords !== true) this.#host.onSkipped(this, logEndOffset, offset);
+      if (!this.partition.config.keepsRecords) this.#host.onSkipped(this, logEndOffset, offset);
       else this.stopReason = `the source deleted offsets ${logEndOffset} to ${offset - 1} before they were copied`;
     }
     this.#startOffset = offset;
@@ -151,9 +162,15 @@ export class PartitionCopy {
     const { logEndOffset } = this.partition.replica;
     // If either side has no record below the position, there is nothing to compare, and the epoch may be forgotten.
     const hasCommonRecords = logEndOffset > Math.max(this.#startOffset, this.partition.startOffset);
+    const last = this.unconfirmedBatch;
+    const lastBatch = hasCommonRecords && last !== null && endOffsetOf(last) === logEndOffset ? last : null;
+    const fetchOffset = Math.max(logEndOffset, this.#startOffset);
     return {
       source: this.source!,
-      fetchOffset: Math.max(logEndOffset, this.#startOffset),
+      fetchOffset,
+      lastBatch,
+      // A source that seems to lack the last batch reports its loss only at the log end.
+      requestedOffset: lastBatch === null || this.#isSourceBehind ? fetchOffset : fetchOffset - 1,
       lastFetchedEpoch: hasCommonRecords ? this.#sourceEpoch : -1,
       logEndOffset,
       atMs: this.#host.nowMs(),
@@ -167,10 +184,21 @@ export class PartitionCopy {
     else if (errorCode !== errorCodes.NONE) this.fail(describeFetchError(errorCode));
     if (this.lookup !== null || this.source === null) return null;
     const { fetchOffset, logEndOffset } = asked;
+    // A new leader of the source may not know its high watermark yet.
+    this.#isSourceBehind = highWatermark < fetchOffset;
+    if (this.#isSourceBehind || (asked.lastBatch !== null && asked.requestedOffset === fetchOffset)) return null;
     const records = fetched.records ?? new Uint8Array();
     const abortedTransactions = fetched.abortedTransactions ?? [];
     const limits = { highWatermark, leaderEpoch: asked.source.leaderEpoch };
     const converted = convertBatches({ records, abortedTransactions, fetchOffset, logEndOffset, ...limits });
+    const first = readBatchHeader(records);
+    if (first.ok && (converted.obstacle?.isFinal !== false || converted.batches.length > 0)) {
+      this.unconfirmedBatch = null;
+      if (asked.lastBatch !== null && differs(asked.lastBatch, first.header)) {
+        this.stopReason = describeLoss(logEndOffset);
+        return null;
+      }
+    }
     if (converted.hasHoles && this.#mayHaveMissedTombstones()) {
       this.stopReason =
         `the copy of this compacted topic fell behind by more than delete.retention.ms, so the source may have removed ` +
@@ -181,11 +209,10 @@ export class PartitionCopy {
     const obstacle = converted.batches.length === 0 ? converted.obstacle : null;
     if (obstacle?.isFinal) this.stopReason = obstacle.message;
     else if (obstacle !== null) this.fail(obstacle.message);
-    // A new leader of the source may not know its high watermark yet.
-    if (obstacle !== null || highWatermark < fetchOffset) return null;
+    if (obstacle !== null) return null;
     this.sourceEndOffset = highWatermark;
     // With `keepsRecords`, only the placeholders before the first record are deleted.
-    const deletedOffset = this.#host.mirrorOf(this.partition)?.keepsRecords ? 0 : fetched.logStartOffset;
+    const deletedOffset = this.partition.config.keepsRecords ? 0 : fetched.logStartOffset;
     this.#deletedOffset = Math.max(this.#deletedOffset, deletedOffset, fetchOffset > logEndOffset ? fetchOffset : 0);
     this.#startOffset = Math.max(this.#startOffset, Math.min(fetched.logStartOffset, fetchOffset));
     this.#milestone ??= { atMs: asked.atMs, offset: highWatermark };
@@ -248,10 +275,15 @@ export class PartitionCopy {
    * trace. The log may still have the value that it deleted. The first copy has the same deadline.
    */
   #mayHaveMissedTombstones(): boolean {
-    const { compaction } = this.partition.config;
     const recorded = this.#recorded();
-    if (compaction === null || recorded === undefined || this.partition.replica.logEndOffset === 0) return false;
-    return this.#host.nowMs() - Math.max(recorded.currentAtMs, this.currentAtMs ?? 0) > compaction.deleteRetentionMs;
+    const { compaction } = this.partition.config;
+    // With `keepsRecords`, a topic that is not compacted here is meant to keep deleted keys.
+    const keepsKeys = compaction === null && this.#host.mirrorOf(this.partition)?.keepsRecords === true;
+    if (recorded === undefined || keepsKeys || this.partition.replica.logEndOffset === 0) return false;
+    // The controller may not yet have copied settings that were changed during an outage.
+    const { deleteRetentionMs = Number.POSITIVE_INFINITY } = compaction ?? {};
+    const behindMs = this.#host.nowMs() - Math.max(recorded.currentAtMs, this.currentAtMs ?? 0);
+    return behindMs > Math.min(deleteRetentionMs, this.sourceDeleteRetentionMs);
   }
 
   #positionToRecord(asked: FetchPosition, fetchedEpoch: number): MirrorPosition | null {
@@ -270,6 +302,10 @@ export class PartitionCopy {
 /** Kafka Streams deletes the records of these topics as soon as it has processed them. */
 function isRepartition({ topic }: Partition): boolean {
   return topic.endsWith("-repartition");
+}
+
+function describeLoss(endOffset: number): string {
+  return `the source has lost or replaced records before offset ${endOffset}, which were already copied`;
 }
 
 function describeFetchError(code: number): string {

@@ -1,16 +1,19 @@
-import { type Scope, sleep, type Task } from "@chronik/wal/internal";
+import { mapTasks, type Scope, sleep, type Task } from "@chronik/wal/internal";
 import { SCHEMAS_TOPIC } from "../../metadata/index.ts";
 import type { Partition, ReplicaServices } from "../../partitions/index.ts";
 import { commit } from "../commit.ts";
 import { attempt, MirrorError } from "../error.ts";
 import type { MirrorSource } from "../ports.ts";
 import { isFetched, type MirrorSettings, settingsOf } from "../settings.ts";
+import { deleteRetentionOf, readConfigs } from "../source/configs.ts";
 import { EARLIEST, LATEST, partitionsOf, readOffsets } from "../source/offsets.ts";
 import { SourceClient } from "../source/source-client.ts";
 import { type FetchContext, fetchFrom } from "./fetch-loop.ts";
+import { readLastHeader } from "./last-batch.ts";
 import { type CopyHost, PartitionCopy } from "./partition-copy.ts";
 
 const CHECK_INTERVAL_MS = 100;
+const READS_AT_ONCE = 8;
 /** The leaders are also looked up this often, because a broker that has frozen reports no error. */
 const LEADERS_INTERVAL_MS = 5000;
 
@@ -136,10 +139,32 @@ export class RecordCopier {
       return;
     }
     const topics = new Map(response.topics.map((topic) => [topic.topicId, partitionsOf(topic)]));
-    for (const copy of copies) {
-      const partitions = topics.get(this.#host.mirrorOf(copy.partition)?.sourceTopicId ?? "");
-      copy.setSource(partitions?.[copy.partition.key.partition]);
+    const sources = copies.map(({ partition }) => {
+      return topics.get(this.#host.mirrorOf(partition)?.sourceTopicId ?? "")?.[partition.key.partition];
+    });
+    const moved = new Set(
+      copies.filter((copy, at) => sources[at] && sources[at].leaderEpoch !== copy.source?.leaderEpoch),
+    );
+    yield* this.#prepare(client, [...moved]);
+    for (const [at, copy] of copies.entries()) {
+      // A copy that has failed meanwhile was not prepared, and is looked up again.
+      if (copy.source !== null || sources[at] === undefined || moved.has(copy)) copy.setSource(sources[at]);
     }
+  }
+
+  /** Reads what the first fetch from a new leader, or after a failure, is checked against. */
+  *#prepare(client: SourceClient, copies: readonly PartitionCopy[]): Task {
+    // No fetch may change the log meanwhile.
+    for (const copy of copies) copy.source = null;
+    const names = new Set(
+      copies.filter(({ partition }) => partition.replica.logEndOffset > 0).map((each) => each.partition.topic),
+    );
+    const described = yield* attempt(readConfigs(client, [...names]));
+    yield* mapTasks(copies, READS_AT_ONCE, function* (copy) {
+      const configs = described instanceof MirrorError ? undefined : described.get(copy.partition.topic);
+      if (configs !== undefined) copy.sourceDeleteRetentionMs = deleteRetentionOf(configs);
+      copy.unconfirmedBatch = yield* readLastHeader(copy.partition);
+    });
   }
 
   *#findStarts(client: SourceClient, copies: readonly PartitionCopy[], reason: PartitionCopy["lookup"]): Task {

@@ -49,6 +49,10 @@ export class SourceClient {
     return [...this.#brokers.keys()];
   }
 
+  get isAuthenticated(): boolean {
+    return this.#links.values().some(({ connection }) => connection.isAuthenticated);
+  }
+
   /**
    * Reads the metadata of some topics, or of all. The brokers take turns, so that one that is cut off from the others
    * is soon left out.
@@ -148,7 +152,10 @@ export class SourceClient {
     this.#clusterId ??= link.clusterId;
     if (link.clusterId !== this.#clusterId) {
       link.connection.close();
-      throw invalid(`${where} belongs to cluster ${link.clusterId}, but the source is cluster ${this.#clusterId}`);
+      throw invalid(
+        `${where} belongs to cluster ${link.clusterId}, but the source is cluster ${this.#clusterId}; ` +
+          `to mirror another cluster, promote or delete the mirror topics, and run chronik mirror start`,
+      );
     }
     return yield* exchange(link.connection, api, body, options);
   }

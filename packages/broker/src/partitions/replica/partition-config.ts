@@ -9,6 +9,7 @@ import type { TopicImage } from "../../metadata/index.ts";
 import {
   type InternalTopicOptions,
   isInternalTopic,
+  isProtected,
   isPrunedTopic,
   isStrict,
   isTiered,
@@ -50,11 +51,11 @@ export function partitionConfig(
   const isDeleted = topic.deleted !== undefined;
   const { mirror } = topic;
   // The source's log start applies instead, so that the copy never lacks a record that the source still has.
-  const followsDeletions = mirror !== undefined && mirror.keepsRecords !== true;
+  const followsDeletions = mirror !== undefined && mirror.keepsRecords !== true && !isProtected(topic);
   return {
     topic: config,
     isRestoring,
-    ...(mirror && { isMirror: true }),
+    ...(mirror && { isMirror: true, keepsRecords: !followsDeletions }),
     ...(isDeleted && { isDeleted }),
     localRetention: isTiered(topic.configs) && !isRestoring ? localRetention(config, topic) : undefined,
     minInsyncReplicas: config.minInsyncReplicas,
