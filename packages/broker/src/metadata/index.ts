@@ -153,6 +153,7 @@ export { MetadataLog } from "./metadata-log.ts";
 export { METADATA_RULES } from "./metadata-rules.ts";
 export {
   applyStopMirrorTopics,
+  keepsOwnRecords,
   MIRROR_SETTINGS,
   mirroredConfigNames,
   mirroredKeys,

@@ -19,6 +19,7 @@ import type {
   StopMirrorTopics,
   UpdateMirrorTopic,
 } from "./command.ts";
+import { isProtected } from "./deletion-protection.ts";
 import type { MetadataImage, TopicImage } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
 
@@ -31,8 +32,13 @@ export function mirrorViolation(topic: string): CommandResult {
   return { error: errorCodes.POLICY_VIOLATION, message };
 }
 
+/** Returns whether a mirror topic keeps the records that its source deletes. */
+export function keepsOwnRecords(topic: TopicImage): boolean {
+  return topic.mirror?.keepsRecords === true || isProtected(topic);
+}
+
 /** Returns the configurations of a mirror topic that follow those of its source. */
-export function mirroredConfigNames({ keepsRecords }: { readonly keepsRecords?: boolean }): readonly string[] {
+export function mirroredConfigNames(keepsRecords: boolean): readonly string[] {
   return keepsRecords
     ? RECORD_TOPIC_CONFIGS.filter((name) => !/^(retention|cleanup)\./.test(name))
     : RECORD_TOPIC_CONFIGS;

@@ -1,7 +1,6 @@
 /** Collects from the leaders how far the mirror partitions have come. */
 import { array, bool, errorCodes, int32, int64, string, uuid } from "@chronik/kafka-protocol";
 import { mapTasks, type Scope, type Task, wait } from "@chronik/wal/internal";
-import type { Finding } from "../finding.ts";
 import type { ReplicaServices } from "../partitions/index.ts";
 import { type PeerHandler, peerHandler, peerMessage, peerRequest, sendPeerRequest } from "../peers/index.ts";
 import { syncMetadata } from "./commit.ts";
@@ -9,8 +8,6 @@ import { attempt, MirrorError } from "./error.ts";
 import type { MirrorSource } from "./ports.ts";
 import type { RecordCopier } from "./records/record-copier.ts";
 import type { MirrorTopic } from "./settings.ts";
-
-const DAMAGE: readonly Finding["kind"][] = ["corruptReplica", "droppedRecords"];
 
 export interface PartitionProgress {
   readonly topicId: string;
@@ -72,16 +69,16 @@ export class ProgressExchange {
   readonly #services: ReplicaServices;
   readonly #copier: RecordCopier;
   readonly #hasSource: boolean;
-  readonly #findings: () => Iterable<Finding>;
+  readonly #findDamage: () => string[];
   #scope: Scope | null = null;
 
   constructor(
     services: ReplicaServices,
     copier: RecordCopier,
     source: MirrorSource | undefined,
-    findings: () => Iterable<Finding>,
+    findDamage: () => string[],
   ) {
-    this.#findings = findings;
+    this.#findDamage = findDamage;
     this.#services = services;
     this.#copier = copier;
     this.#hasSource = source !== undefined;
@@ -136,8 +133,7 @@ export class ProgressExchange {
 
   *#report(mustBeCurrent: boolean): Task<NodeProgress> {
     const isOutdated = mustBeCurrent && (yield* attempt(syncMetadata(this.#services))) instanceof MirrorError;
-    const findings = mustBeCurrent ? [...this.#findings()] : [];
-    const damagedTopics = findings.flatMap(({ kind, topic }) => (DAMAGE.includes(kind) && topic !== null ? topic : []));
+    const damagedTopics = mustBeCurrent ? this.#findDamage() : [];
     return { hasSource: this.#hasSource, damagedTopics, partitions: isOutdated ? [] : this.local() };
   }
 

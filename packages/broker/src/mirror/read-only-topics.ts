@@ -1,12 +1,12 @@
-import { type MetadataImage, mirroredConfigNames } from "../metadata/index.ts";
+import { keepsOwnRecords, type MetadataImage, mirroredConfigNames } from "../metadata/index.ts";
 import { mirrorTopics } from "./settings.ts";
 
 /** By the name of each mirror topic, the configurations that only its source can change. */
 export type ReadOnlyTopics = ReadonlyMap<string, readonly string[]>;
 
 /** The topics share these, which keeps the map cheap to send to another thread. */
-const COPIED = mirroredConfigNames({});
-const COPIED_IF_KEPT = mirroredConfigNames({ keepsRecords: true });
+const COPIED = mirroredConfigNames(false);
+const COPIED_IF_KEPT = mirroredConfigNames(true);
 
 const computed = new WeakMap<object, ReadOnlyTopics>();
 
@@ -15,6 +15,6 @@ export function readOnlyTopics(image: MetadataImage): ReadOnlyTopics | null {
   if (image.mirror === undefined) return null;
   return computed.getOrInsertComputed(
     image.topics,
-    () => new Map(mirrorTopics(image).map(({ name, mirror }) => [name, mirror.keepsRecords ? COPIED_IF_KEPT : COPIED])),
+    () => new Map(mirrorTopics(image).map((topic) => [topic.name, keepsOwnRecords(topic) ? COPIED_IF_KEPT : COPIED])),
   );
 }

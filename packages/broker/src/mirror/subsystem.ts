@@ -1,13 +1,13 @@
 import { type AnyApi, errorCodes, type RequestOf, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { describeMirror, importUsers, promoteMirror, startMirror, stopMirror } from "@chronik/kafka-protocol/internal";
 import type { Scope, Task } from "@chronik/wal/internal";
-import type { Finding } from "../finding.ts";
-import type { ReplicaServices } from "../partitions/index.ts";
+import type { ReplicaServices, Scrubber } from "../partitions/index.ts";
 import { type Handler, handler } from "../requests/index.ts";
 import type { Subsystem } from "../subsystem/index.ts";
 import type { ControlContext } from "./control/context.ts";
 import { MirrorController } from "./control/mirror-controller.ts";
 import { addUsers } from "./control/users.ts";
+import { findDamagedTopics } from "./damage.ts";
 import { attempt, MirrorError } from "./error.ts";
 import { checkCopies, checkMirror, checkMissingSource, checkRounds } from "./findings.ts";
 import type { MirrorSource } from "./ports.ts";
@@ -24,8 +24,7 @@ export interface MirrorSubsystem extends Subsystem {
 
 export interface MirrorLinks extends Pick<ControlContext, "storeOffsets" | "schemaLog"> {
   readonly source: MirrorSource | undefined;
-  /** Returns the findings of all subsystems of this node. */
-  readonly findings: () => Iterable<Finding>;
+  readonly scrubber: Pick<Scrubber, "findings">;
 }
 
 const NOT_CONTROLLER = new MirrorError("this node is not the controller", errorCodes.NOT_CONTROLLER);
@@ -36,10 +35,10 @@ const NOT_CONTROLLER = new MirrorError("this node is not the controller", errorC
  */
 export function mirrorSubsystem(
   services: ReplicaServices,
-  { source, findings, ...links }: MirrorLinks,
+  { source, scrubber, ...links }: MirrorLinks,
 ): MirrorSubsystem {
   const copier = new RecordCopier(services, source);
-  const progress = new ProgressExchange(services, copier, source, findings);
+  const progress = new ProgressExchange(services, copier, source, () => findDamagedTopics(services, scrubber));
   let controller: MirrorController | null = null;
   let registered: Scope | null = null;
   let copying: { readonly scope: Scope; readonly clusterId: string } | null = null;

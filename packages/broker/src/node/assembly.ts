@@ -138,7 +138,7 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   });
   const mirror = init.createMirror?.(services, {
     source: init.mirrorSource,
-    findings: () => running.findings(),
+    scrubber,
     schemaLog: schemas.schemaLog,
     storeOffsets: (...request) => groups.restorer.restore(...request),
   });

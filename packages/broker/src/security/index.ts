@@ -3,9 +3,11 @@
 export { aclProblem } from "./authorization/acl-problems.ts";
 export {
   type Acl,
+  ANY_PRINCIPAL,
   ANY_RESOURCE,
   describeAcl,
   PATTERN,
+  PERMISSION,
   RESOURCE_TYPE,
   readAcl,
   writeAcl,

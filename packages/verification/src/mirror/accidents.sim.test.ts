@@ -1,5 +1,7 @@
 /** @module-tag long */
-import { createAcls, deleteAcls, deleteTopics, stampTimestamps } from "@chronik/kafka-protocol";
+import { createAcls, createPartitions, deleteAcls, deleteTopics, stampTimestamps } from "@chronik/kafka-protocol";
+import { defaultOptions } from "@chronik/simulator/internal";
+import { noteDropped } from "@chronik/wal/internal";
 import { expect, it } from "vitest";
 import { topicAcl, topicAclFilter } from "./acls.ts";
 import { textBatch } from "./records.ts";
@@ -37,6 +39,39 @@ it("closing a promoted topic at the source does not close it here", () => {
   expect([...rig.target.image!.access.acls.keys()]).toEqual(['[2,3,"orders","User:app","*",3,3]']);
 });
 
+it("a grant for all topics reaches a promoted one only with its denial", () => {
+  const rig = withAcl(["payroll", "clicks"]);
+  rig.finishPromotion({ topics: ["payroll"] });
+  const creations = [topicAcl("User:intern", "allow", "*"), topicAcl("User:intern", "deny", "payroll")];
+  rig.run(rig.source.control(createAcls, { creations }));
+  rig.runFor(ROUNDS_MS);
+  expect([...rig.target.image!.access.acls.keys()].filter((key) => key.includes("intern"))).toHaveLength(2);
+});
+
+it("a copy from which a repair has dropped records is not promoted as complete", () => {
+  const rig = new TestRig();
+  rig.create("orders");
+  rig.mirror();
+  const { disk } = rig.target.cluster.machines[0]!;
+  noteDropped({ disk, directory: "/data" }, "orders-0", [{ firstOffset: 0, lastOffset: 9 }]);
+  expect(rig.promote().errorMessage).toContain("the copy of orders is corrupt or lacks records");
+});
+
+it("a topic continues if the source has compacted its last batch, a tombstone, during a pause", () => {
+  const topicDefaults = { ...defaultOptions(1).topicDefaults, segmentBytes: 1024 };
+  const rig = new TestRig({ source: { broker: { topicDefaults } } });
+  rig.create("table", { "cleanup.policy": "compact", "min.cleanable.dirty.ratio": "0" });
+  rig.write("table", [{ key: "deleted", value: null }]);
+  rig.mirror();
+  rig.stop();
+  for (let count = 0; count < 5; count++) {
+    rig.write("table", [{ key: `filler ${count}`, value: "new", bytesMin: 600 }]);
+    rig.runFor(2000);
+  }
+  rig.mirror();
+  expect(rig.status("table")).toMatchObject({ state: "following", lagOffsets: 0 });
+});
+
 it("a topic without ACLs is not copied to a cluster that would let everyone read it", () => {
   const open = { broker: { acls: { superUsers: SUPER_USERS, allowsEveryoneWithoutAcl: true } } };
   const rig = new TestRig({ source: WITH_ACLS, target: open });
@@ -70,6 +105,15 @@ it("a protected mirror topic keeps the records that the source deletes", () => {
   rig.succeed(() => rig.source.deleteRecords({ topic: "orders", partition: 0 }, 2));
   rig.runFor(ROUNDS_MS);
   expect([rig.values("orders", "source"), rig.values("orders")]).toEqual([[], ["a", "b"]]);
+  rig.succeed(() => rig.source.configure("orders", "retention.ms", "1000"));
+  rig.run(
+    rig.source.control(createPartitions, {
+      topics: [{ name: "orders", count: 2, assignments: null }],
+      timeoutMs: 1000,
+    }),
+  );
+  rig.runFor(ROUNDS_MS);
+  expect([rig.describe().problems, rig.target.topic("orders")!.partitions.length]).toEqual([[], 2]);
 });
 
 it("a promotion that has seen a producer does not succeed between two of its writes", () => {

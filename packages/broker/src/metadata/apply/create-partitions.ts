@@ -14,7 +14,9 @@ import { targetReplicas } from "./reassignment.ts";
 export function applyCreatePartitions(image: MetadataImage, command: CreatePartitions): Outcome {
   const topic = image.topics.get(command.topicId);
   if (topic === undefined) return reject(image, errorCodes.UNKNOWN_TOPIC_ID, `no topic with id ${command.topicId}`);
-  const denied = followsOldRule(image, "ignoresProtection") ? null : checkProtection(topic, "grow");
+  // The records of a mirror topic keep the partitions that they have at the source.
+  const isExempt = topic.mirror !== undefined || followsOldRule(image, "ignoresProtection");
+  const denied = isExempt ? null : checkProtection(topic, "grow");
   if (denied !== null) return { image, result: denied };
   const placement =
     checkSchedulePartitions(topic.configs, command.partitionCount) ?? placeReplicas(image, topic, command);

@@ -5,10 +5,12 @@ import { validateAlteration } from "../../controller/index.ts";
 import { type AccessChange, type MetadataImage, mirroredKeys, requireCredentials } from "../../metadata/index.ts";
 import {
   type Acl,
+  ANY_PRINCIPAL,
   ANY_RESOURCE,
   aclProblem,
   describeAcl,
   hasAuthorizer,
+  PERMISSION,
   readAcl,
   writeAcl,
 } from "../../security/index.ts";
@@ -82,7 +84,14 @@ export function* planAcls(
   // An operator may close a promoted topic at the source, which must not close it here.
   const [isOfPromoted, isOfCopied] = [appliesToAny(topics.promoted), appliesToAny(topics.copied)];
   const isFollowed = (acl: Acl) => !isOfPromoted(acl) || isOfCopied(acl) || acl.resourceName === ANY_RESOURCE;
-  const changes = changesTo(image, "acls", wanted).filter(({ key }) => isFollowed(readAcl(key)));
+  // A grant that is followed must not reach a promoted topic without the denial that limits it.
+  const granted = acls.filter((acl) => acl.permissionType === PERMISSION.allow && isOfPromoted(acl) && isFollowed(acl));
+  const limitsGrant = ({ permissionType, principal }: Acl) =>
+    permissionType === PERMISSION.deny &&
+    granted.some((grant) => grant.principal === principal || [grant.principal, principal].includes(ANY_PRINCIPAL));
+  const changes = changesTo(image, "acls", wanted).filter(({ key }) =>
+    [isFollowed, limitsGrant].some((test) => test(readAcl(key))),
+  );
   if (changes.reduce((sum, { key }) => sum + new TextEncoder().encode(key).length + 10, 0) > CHANGES_BYTES_MAX) {
     return fail(`${changes.length} ACLs are more than one change can hold; replace some with prefixed ones`);
   }

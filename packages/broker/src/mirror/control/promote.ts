@@ -10,6 +10,7 @@ import { totalLag } from "../progress.ts";
 import {
   expectedSettings,
   followedTopics,
+  isFetched,
   type MirrorSettings,
   type MirrorTopic,
   mirrorTopics,
@@ -241,8 +242,9 @@ function* finish(
   const rest = [...topics];
   do {
     const part = rest.splice(0, ENTRIES_PER_COMMAND);
-    const entries = part.map(({ name, topicId, mirror: { sourceTopicId } }) => {
-      return promotedEntry(name, { sourceTopicId, endOffsets: ends.get(topicId) ?? [] });
+    const entries = part.map(({ name, topicId, mirror }) => {
+      const endOffsets = isFetched(mirror) ? ends.get(topicId)! : [];
+      return promotedEntry(name, { sourceTopicId: mirror.sourceTopicId, endOffsets });
     });
     if (request.topics === null && rest.length === 0) entries.push(settingsEntry({ ...settings, state: "promoted" }));
     const skippedSchemaIds = part.some(({ name }) => name === SCHEMAS_TOPIC) ? schemaIds : 0;

@@ -76,6 +76,13 @@ function findConflict(local: Map<string, StoredVersion>, source: Map<string, Sto
   return null;
 }
 
+/** Returns whether there is a version that is not deleted. */
+export function hasVersions(entries: Entries): boolean {
+  return versionsIn(entries)
+    .values()
+    .some(({ deleted }) => !deleted);
+}
+
 function versionsIn(entries: Entries): Map<string, StoredVersion> {
   const versions = entries.entries().filter(([key]) => JSON.parse(key).keytype === "SCHEMA");
   return new Map(versions.map(([key, value]) => [key, JSON.parse(value)]));

@@ -23,7 +23,7 @@ import type { RegistryContent } from "../ports.ts";
 import { isFetched, isSelected, type MirrorSettings } from "../settings.ts";
 import type { SourceTopic } from "../source/offsets.ts";
 import { type ControlContext, listOf, type Problem } from "./context.ts";
-import { type Entries, entriesOf, highestIdIn, inBatches, planChanges } from "./schema-changes.ts";
+import { type Entries, entriesOf, hasVersions, highestIdIn, inBatches, planChanges } from "./schema-changes.ts";
 
 const NO_REGISTRY = "the file of chronik.mirror.command.config no longer has schema.registry.url";
 
@@ -88,7 +88,11 @@ export function* copySchemas(context: ControlContext): Task<string[] | null> {
   // It is read first, so that the append fails if an earlier controller has appended something newer since.
   const local = yield* readLog(context);
   const content = yield* readRegistry(context);
-  const changes = planChanges(local.entries, entriesOf(content.records));
+  const source = entriesOf(content.records);
+  if (hasVersions(local.entries) && !source.keys().some((key) => JSON.parse(key).keytype === "SCHEMA")) {
+    throw new MirrorError("the source's registry is empty and may have been replaced, so the copy is left as it is");
+  }
+  const changes = planChanges(local.entries, source);
   if (typeof changes === "string") {
     yield* commit(services, { kind: "stopMirrorTopics", topicIds: [topic.topicId], reason: changes });
     services.ports.logger.error("a mirror topic has stopped", { topic: SCHEMAS_TOPIC, reason: changes });

@@ -4,6 +4,7 @@ import { RECORD_TOPIC_CONFIGS, SCHEDULE_SOURCE } from "@chronik/kafka-protocol/i
 import { mapTasks, type Task } from "@chronik/wal/internal";
 import {
   isCoordinatorTopic,
+  isProtected,
   type MetadataCommand,
   mirroredConfigNames,
   SCHEMAS_TOPIC,
@@ -134,7 +135,7 @@ function planTopic(
     const mirror = { sourceTopicId, ...(keepsRecords && { keepsRecords }), positions: new Map() };
     return { command: { ...services.topics.command({ ...request, configs }), mirror }, uncopied };
   }
-  const followed = mirroredConfigNames({ keepsRecords });
+  const followed = mirroredConfigNames(keepsRecords || isProtected(local));
   const changed = configs.filter(({ name, value }) => followed.includes(name) && local.configs.get(name) !== value);
   const isSame = changed.length === 0 && partitionCount <= local.partitions.length;
   if (isSame && keepsRecords === (local.mirror!.keepsRecords ?? false)) return { command: null, uncopied };

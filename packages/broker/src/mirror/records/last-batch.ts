@@ -2,7 +2,13 @@
  * Compares the last copied batch with the source's. Leader epochs reveal most losses, but a source that was restored
  * from a disk snapshot, or a clone of it, uses the same epochs again for other records.
  */
-import { type BatchHeader, isControlBatch, NO_TIMESTAMP, readBatchHeader } from "@chronik/kafka-protocol";
+import {
+  type BatchHeader,
+  hasDeleteHorizon,
+  isControlBatch,
+  NO_TIMESTAMP,
+  readBatchHeader,
+} from "@chronik/kafka-protocol";
 import { type LoadedPart, WalError } from "@chronik/wal";
 import { type Task, wait } from "@chronik/wal/internal";
 import { endOffsetOf, type Partition } from "../../partitions/index.ts";
@@ -34,5 +40,8 @@ export function differs(copied: BatchHeader, source: BatchHeader): boolean {
   const isPlaceholder = isControlBatch(copied.attributes);
   if (isPlaceholder && copied.maxTimestamp === NO_TIMESTAMP) return false;
   if (copied.maxTimestamp !== source.maxTimestamp) return true;
-  return !isPlaceholder && (copied.baseOffset !== source.baseOffset || copied.sizeBytes !== source.sizeBytes);
+  if (isPlaceholder) return false;
+  // The first compaction of a tombstone encodes the batch's timestamps again (KIP-534).
+  const isRewritten = hasDeleteHorizon(copied.attributes) || hasDeleteHorizon(source.attributes);
+  return copied.baseOffset !== source.baseOffset || (!isRewritten && copied.sizeBytes !== source.sizeBytes);
 }

@@ -1,6 +1,13 @@
 import { type BatchHeader, errorCodes, type FetchResponse, readBatchHeader } from "@chronik/kafka-protocol";
 import type { MirrorPosition, TopicMirror } from "../../metadata/index.ts";
-import { appendCopies, type Batch, endOffsetOf, inRuns, type Partition } from "../../partitions/index.ts";
+import {
+  appendCopies,
+  type Batch,
+  endOffsetOf,
+  inRuns,
+  type Partition,
+  type PartitionConfig,
+} from "../../partitions/index.ts";
 import { errorName } from "../error.ts";
 import type { SourcePartition } from "../source/offsets.ts";
 import { convertBatches, placeholders } from "./convert-batches.ts";
@@ -70,8 +77,6 @@ export class PartitionCopy {
   currentAtMs: number | null = null;
   /** The last batch of the log, from a reconnection until it has been compared with the source's. */
   unconfirmedBatch: BatchHeader | null = null;
-  /** The source's `delete.retention.ms` at the last reconnection, if it compacted the topic then. */
-  sourceDeleteRetentionMs: number = Number.POSITIVE_INFINITY;
   readonly #host: CopyHost;
   readonly #previousSourceEpoch: number;
   #sourceEpoch: number;
@@ -81,6 +86,8 @@ export class PartitionCopy {
   #deletedOffset = 0;
   /** The next value of {@link currentAtMs}, which applies once the offset is committed. */
   #milestone: { readonly atMs: number; readonly offset: number } | null = null;
+  /** The source's `delete.retention.ms` at the last reconnection. It counts until the local configuration changes. */
+  #sourceDeleteRetention: { readonly ms: number; readonly config: PartitionConfig } | null = null;
   #retryAtMs = 0;
   #uncommitted = 0;
   #isDeleting = false;
@@ -131,6 +138,10 @@ export class PartitionCopy {
       this.fail("the source names a leader from before the copied records");
     else if (source.leaderEpoch !== this.source?.leaderEpoch || source.leader !== this.source.leader)
       this.source = source;
+  }
+
+  setSourceDeleteRetention(ms: number): void {
+    this.#sourceDeleteRetention = { ms, config: this.partition.config };
   }
 
   /** Continues with the first offset that the source has, or from which the copy was asked to begin. */
@@ -283,7 +294,10 @@ export class PartitionCopy {
     // The controller may not yet have copied settings that were changed during an outage.
     const { deleteRetentionMs = Number.POSITIVE_INFINITY } = compaction ?? {};
     const behindMs = this.#host.nowMs() - Math.max(recorded.currentAtMs, this.currentAtMs ?? 0);
-    return behindMs > Math.min(deleteRetentionMs, this.sourceDeleteRetentionMs);
+    const source = this.#sourceDeleteRetention;
+    return (
+      behindMs > Math.min(deleteRetentionMs, source?.config === this.partition.config ? source.ms : deleteRetentionMs)
+    );
   }
 
   #positionToRecord(asked: FetchPosition, fetchedEpoch: number): MirrorPosition | null {

@@ -145,7 +145,11 @@ export class RecordCopier {
     const moved = new Set(
       copies.filter((copy, at) => sources[at] && sources[at].leaderEpoch !== copy.source?.leaderEpoch),
     );
-    yield* this.#prepare(client, [...moved]);
+    const failure = yield* attempt(this.#prepare(client, [...moved]));
+    if (failure instanceof MirrorError) {
+      for (const copy of moved) copy.fail(failure.message);
+      return;
+    }
     for (const [at, copy] of copies.entries()) {
       // A copy that has failed meanwhile was not prepared, and is looked up again.
       if (copy.source !== null || sources[at] === undefined || moved.has(copy)) copy.setSource(sources[at]);
@@ -159,10 +163,10 @@ export class RecordCopier {
     const names = new Set(
       copies.filter(({ partition }) => partition.replica.logEndOffset > 0).map((each) => each.partition.topic),
     );
-    const described = yield* attempt(readConfigs(client, [...names]));
+    const described = yield* readConfigs(client, [...names]);
     yield* mapTasks(copies, READS_AT_ONCE, function* (copy) {
-      const configs = described instanceof MirrorError ? undefined : described.get(copy.partition.topic);
-      if (configs !== undefined) copy.sourceDeleteRetentionMs = deleteRetentionOf(configs);
+      const configs = described.get(copy.partition.topic);
+      if (configs !== undefined) copy.setSourceDeleteRetention(deleteRetentionOf(configs));
       copy.unconfirmedBatch = yield* readLastHeader(copy.partition);
     });
   }

@@ -9,10 +9,10 @@ import type { TopicImage } from "../../metadata/index.ts";
 import {
   type InternalTopicOptions,
   isInternalTopic,
-  isProtected,
   isPrunedTopic,
   isStrict,
   isTiered,
+  keepsOwnRecords,
   mayHaveCopiedDefaults,
   scheduleSource,
   scheduleTarget,
@@ -51,7 +51,7 @@ export function partitionConfig(
   const isDeleted = topic.deleted !== undefined;
   const { mirror } = topic;
   // The source's log start applies instead, so that the copy never lacks a record that the source still has.
-  const followsDeletions = mirror !== undefined && mirror.keepsRecords !== true && !isProtected(topic);
+  const followsDeletions = mirror !== undefined && !keepsOwnRecords(topic);
   return {
     topic: config,
     isRestoring,

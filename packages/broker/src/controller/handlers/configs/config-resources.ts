@@ -4,6 +4,7 @@ import type { AlterTopicConfigs, CommandResult } from "../../../metadata/index.t
 import {
   inheritedRetention,
   isTiered,
+  keepsOwnRecords,
   mirroredConfigNames,
   mirrorViolation,
   namedTwice,
@@ -119,7 +120,7 @@ function alterTopic(
   };
   if (topic.mirror !== undefined) {
     const after = dryRun(services, command).image.topics.get(topic.topicId)!.configs;
-    const copied = mirroredConfigNames(topic.mirror);
+    const copied = mirroredConfigNames(keepsOwnRecords(topic));
     if (copied.some((name) => after.get(name) !== topic.configs.get(name))) return done(mirrorViolation(topic.name));
   }
   if (isTiered(topic.configs) || changes.some(({ name }) => name === REMOTE_STORAGE)) {
