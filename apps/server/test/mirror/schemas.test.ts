@@ -235,6 +235,13 @@ describe("a mirror of a registry's REST API", { timeout: 60_000 }, () => {
     await synchronize(mirror);
     await hosted.registry.delete("orders", null);
     await hosted.registry.delete("orders", null, { permanent: true });
+    // A registry without any version looks like one that has lost its data.
+    await startMirror(mirror.cluster, {});
+    const failing = { state: "failing", reason: expect.stringContaining("may have been replaced") };
+    await vi.waitFor(async () => expect(await schemasState(mirror)).toMatchObject(failing), WAIT);
+    expect(await mirror.registry.subjects()).toEqual(["orders"]);
+    await hosted.registry.register("spare", fixed(3));
+    await hosted.registry.delete("spare", null);
     await synchronize(mirror);
     expect(await mirror.registry.subjects()).toEqual([]);
     expect(await mirror.registry.schema({ id })).toMatchObject(fixed(1));
@@ -250,4 +257,12 @@ describe("a mirror of a registry's REST API", { timeout: 60_000 }, () => {
     await synchronize(mirror, ["*", "_schemas"]);
     expect(await mirror.registry.subjects()).toEqual(["other"]);
   });
+});
+
+it("the registry issues no id while the source, which has no schemas yet, may issue the same", async () => {
+  const target = await startMirrorOf(await startSite());
+  await synchronize(target);
+  await expect(target.registry.register("orders-value", fixed(1))).rejects.toThrow("this cluster mirrors schemas");
+  await startMirror(target.cluster, { skippedParts: ["schemas"] });
+  await expect(target.registry.register("orders-value", fixed(1))).resolves.toBeDefined();
 });

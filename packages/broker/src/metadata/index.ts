@@ -153,6 +153,8 @@ export { MetadataLog } from "./metadata-log.ts";
 export { METADATA_RULES } from "./metadata-rules.ts";
 export {
   applyStopMirrorTopics,
+  checkMirroredEntry,
+  isMirrored,
   keepsOwnRecords,
   MIRROR_SETTINGS,
   mirroredConfigNames,

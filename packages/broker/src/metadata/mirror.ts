@@ -4,7 +4,7 @@
  * Invariant: a topic accepts the batches of its source exactly while it has `TopicImage.mirror`, and no others.
  */
 import { errorCodes } from "@chronik/kafka-protocol";
-import { RECORD_TOPIC_CONFIGS } from "@chronik/kafka-protocol/internal";
+import { type MirrorPart, RECORD_TOPIC_CONFIGS } from "@chronik/kafka-protocol/internal";
 import type { AccessChange, AccessKind } from "./access.ts";
 import { withAccess } from "./access-codec.ts";
 import { applyAlterTopicConfigs } from "./apply/alter-topic-configs.ts";
@@ -42,6 +42,24 @@ export function mirroredConfigNames(keepsRecords: boolean): readonly string[] {
   return keepsRecords
     ? RECORD_TOPIC_CONFIGS.filter((name) => !/^(retention|cleanup)\./.test(name))
     : RECORD_TOPIC_CONFIGS;
+}
+
+/** Returns whether a mirror copies this part of its source at present. */
+export function isMirrored({ mirror }: MetadataImage, part: MirrorPart): boolean {
+  const settings: { state?: string; skippedParts?: string[] } = JSON.parse(mirror?.get(MIRROR_SETTINGS) ?? "{}");
+  return settings.state === "following" && settings.skippedParts?.includes(part) === false;
+}
+
+/** Returns the error for a local change of an ACL or a quota that the mirror would undo, or null. */
+export function checkMirroredEntry(
+  image: MetadataImage,
+  kind: "acls" | "clientQuotas",
+  key: string,
+): CommandResult | null {
+  const part = kind === "acls" ? "acls" : "quotas";
+  if (!image.access.mirrored.has(markOf(kind, key)) || !isMirrored(image, part)) return null;
+  const message = `the mirror would undo this; change it at the source, or run chronik mirror start --skip ${part}`;
+  return { error: errorCodes.POLICY_VIOLATION, message };
 }
 
 /** Returns the keys of the entries that the mirror has copied. */

@@ -79,7 +79,7 @@ export function followedTopics(image: MetadataImage): MirrorTopic[] {
 }
 
 /** Returns false for the topic that the controller fills instead of its leader; see `control/schemas.ts`. */
-export function isFetched({ sourceTopicId }: TopicMirror): boolean {
+export function isFetched({ sourceTopicId }: Pick<TopicMirror, "sourceTopicId">): boolean {
   return sourceTopicId !== ZERO_UUID;
 }
 

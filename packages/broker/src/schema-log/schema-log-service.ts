@@ -11,6 +11,7 @@ import type { NodeId } from "@chronik/raft-core";
 import type { TimerHandle } from "@chronik/wal";
 import { checkFunction, checkString } from "../checks.ts";
 import {
+  isMirrored,
   type MetadataCommand,
   NO_LEADER,
   SCHEMAS_TOPIC,
@@ -44,7 +45,9 @@ const BACKOFF_MS_MAX = 200;
 const NO_LOG = "";
 /** Ends the log id while the topic is a mirror. */
 const OF_MIRROR = "/mirror";
-const READ_ONLY = "this registry is a read-only mirror; make the change at the source, or run chronik mirror promote";
+const READ_ONLY =
+  "this registry is a read-only mirror; make the change at the source, until chronik mirror promote --all";
+const RESERVED = "this cluster mirrors schemas; register it at the source, or run chronik mirror start --skip schemas";
 
 export interface SchemaLogServiceOptions
   extends Pick<PartitionServices, "options" | "config" | "ports" | "replicas" | "topics" | "image" | "propose"> {
@@ -139,6 +142,10 @@ export class SchemaLogService implements SchemaLog {
       if (sentTo !== null && sentTo !== history) return call.finish(unknownOutcome("deleted or truncated"));
       const mirror = topic?.mirror;
       if (mirror !== undefined && !isCopy) return call.finish(new SchemaLogError("readOnly", READ_ONLY));
+      // The source may register its first schema at any time, and both clusters would then have an id 1.
+      if (topic === undefined && isMirrored(this.#options.image(), "schemas")) {
+        return call.finish(new SchemaLogError("readOnly", RESERVED));
+      }
       if (isCopy && (mirror === undefined || mirror.stopReason !== undefined)) {
         return call.finish(unavailable("it is no longer mirrored"));
       }

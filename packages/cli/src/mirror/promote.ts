@@ -130,7 +130,8 @@ async function promoteForced(promotion: Promotion): Promise<number> {
   // A repeated request finds the topics promoted, and no longer has their lag.
   const known = response.topics.length === 0 ? { ...response, topics: planned.topics } : response;
   // With --yes, no time has passed since the preview.
-  return report(promotion, known, flags.yes ? [] : ["At the promotion:", ...lossLines(mirror, known)]);
+  if (flags.yes && !flags.json) return report(promotion, { ...known, notes: [] }, []);
+  return report(promotion, known, ["At the promotion:", ...lossLines(mirror, known)]);
 }
 
 function lossLines({ settings }: MirrorDescription, { topics, offsetsAgeMs }: MirrorPromotion): string[] {

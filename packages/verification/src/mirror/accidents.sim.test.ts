@@ -27,7 +27,19 @@ it("a source that has lost all of its topics does not take the copied ACLs with 
     isStarted: false,
     obstacles: [expect.stringContaining("may have been replaced")],
   });
+  rig.promote({ topics: ["*"], force: true });
+  expect(rig.start()).toMatchObject({ isStarted: false });
   expect(rig.target.image!.access.acls.size).toBe(1);
+});
+
+it("an ACL that the mirror would bring back cannot be deleted here, unless its topic was promoted", () => {
+  const rig = withAcl(["orders"]);
+  const remove = () => rig.run(rig.target.control(deleteAcls, { filters: [topicAclFilter(null)] }))!.filterResults[0];
+  expect(remove()).toMatchObject({ errorMessage: expect.stringContaining("the mirror would undo this") });
+  rig.finishPromotion({ topics: ["orders"] });
+  expect(remove()).toMatchObject({ errorCode: 0 });
+  rig.runFor(ROUNDS_MS);
+  expect(rig.target.image!.access.acls.size).toBe(0);
 });
 
 it("closing a promoted topic at the source does not close it here", () => {

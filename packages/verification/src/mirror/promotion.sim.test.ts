@@ -45,7 +45,7 @@ it("the check for late writes finds a topic that was never copied, and does not 
   expect(rig.describe()).toMatchObject({ completeAgeMs: -1, lateCheckFailure: expect.any(String) });
   reconnect();
   rig.until(() => rig.describe().completeAgeMs >= 0);
-  expect(rig.status("recent")!.reason).toContain("offsets 0 to 1 in partition 0");
+  expect(rig.status("recent")!.reason).toContain("--partition 0 --from 0 --until 2");
 });
 
 it("a forced promotion needs no source, and reports what it has missed once the source returns", () => {

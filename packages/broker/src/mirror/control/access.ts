@@ -47,7 +47,10 @@ export function* planAcls(
   { client, services }: ControlContext,
   topics: Readonly<Record<"copied" | "promoted", readonly string[]>>,
 ): Task<AccessPlan> {
-  const fail = (problem: string) => ({ ...NO_ACCESS_PLAN, problem: `${problem}, or pass --skip acls` });
+  const fail = (problem: string) => ({
+    ...NO_ACCESS_PLAN,
+    problem: `${problem}, or pass --skip acls to let only this cluster's own rules protect the copy`,
+  });
   const { errorCode, resources } = yield* client.request(null, describeAcls, ALL_ACLS);
   if (errorCode === errorCodes.SECURITY_DISABLED) {
     if (!client.isAuthenticated || requireCredentials(services.image())) return NO_ACCESS_PLAN;
@@ -71,7 +74,7 @@ export function* planAcls(
   const wanted = new Map(acls.map((acl) => [writeAcl(acl), ""]));
   const copied = new Set(mirroredKeys(image, "acls"));
   const own = [...image.access.acls.keys()].filter((key) => !wanted.has(key) && !copied.has(key));
-  const notes = ["super.users and other settings of the source's brokers are not copied"];
+  const notes = ["super.users, allow.everyone.if.no.acl.found and other settings of brokers are not copied"];
   if (own.length > 0)
     notes.push(`the ACLs that only this cluster has (${own.length}) stay, and apply to the copied topics too`);
   if (services.config.options.acls?.allowsEveryoneWithoutAcl) {

@@ -67,7 +67,7 @@ export function* describe(
 }
 
 export function describeLateWrites(ranges: readonly string[] = []): string {
-  return `the source has records that are missing here${ranges.length === 0 ? "" : `: offsets ${listOf(ranges, 100)}`}`;
+  return `the source has records that are missing here${ranges.length === 0 ? "" : `: ${listOf(ranges, 100)}`}`;
 }
 
 export function ageOf(timeMs: number | null, nowMs: number): number {

@@ -40,7 +40,8 @@ export function* findLateWrites(context: ControlContext, settings: MirrorSetting
     const end = ends[at]!;
     if (end instanceof MirrorError) failure ??= `cannot read the end of ${nameOf(source)}: ${end.message}`;
     else if (copied < 0) failure ??= `${nameOf(source)} was offline here at the promotion; use chronik compare for it`;
-    else if (end > copied) ranges.getOrInsert(topic, []).push(`${copied} to ${end - 1} in partition ${partition}`);
+    else if (end > copied)
+      ranges.getOrInsert(topic, []).push(`--partition ${partition} --from ${copied} --until ${end}`);
   }
   const found = [...ranges.keys()].filter((topic) => !promoted.get(topic)?.hasLateWrites);
   const entries = found.map((topic) => {

@@ -42,7 +42,7 @@ export function* readPlan(context: ControlContext, settings: MirrorSettings, opt
   // They are read after the topics, so a new topic never arrives before the ACLs that were created for it.
   const promoted = [...promotedTopics(services.image()).keys()].filter((name) => !forgotten.includes(name));
   const scope = { copied: topics.topics.map(({ source: { name } }) => name), promoted };
-  const replaced = checkReplaced(services.image(), source);
+  const replaced = checkReplaced(services.image(), source, forgotten);
   const acls = replaced ?? (skippedParts.includes("acls") ? NO_ACCESS_PLAN : yield* planAcls(context, scope));
   const quotas = replaced !== null || skippedParts.includes("quotas") ? NO_ACCESS_PLAN : yield* planQuotas(context);
   const messages = [acls.problem, quotas.problem].filter((message) => message !== null);
@@ -60,13 +60,20 @@ export function* readPlan(context: ControlContext, settings: MirrorSettings, opt
 }
 
 /** A source that has lost its disks can return with its cluster id. Its empty ACLs must not replace the last copy. */
-function checkReplaced(image: MetadataImage, source: MetadataResponse): AccessPlan | null {
+function checkReplaced(
+  image: MetadataImage,
+  source: MetadataResponse,
+  forgotten: readonly string[],
+): AccessPlan | null {
   const present = new Set(source.topics.map(({ topicId }) => topicId));
-  const copies = mirrorTopics(image).filter(({ mirror }) => isFetched(mirror));
-  if (copies.length === 0 || copies.some(({ mirror }) => present.has(mirror.sourceTopicId))) return null;
+  const promoted = [...promotedTopics(image)].filter(([name]) => !forgotten.includes(name));
+  const copies = [...mirrorTopics(image).map(({ mirror }) => mirror), ...promoted.map(([, topic]) => topic)].filter(
+    isFetched,
+  );
+  if (copies.length === 0 || copies.some(({ sourceTopicId }) => present.has(sourceTopicId))) return null;
   const problem =
     "the source shows none of the mirrored topics and may have been replaced, so ACLs, quotas and new topics are not " +
-    "copied until those topics are promoted or deleted here";
+    "copied; end the mirror with chronik mirror promote --all --force, or delete its topics and start it again";
   return { ...NO_ACCESS_PLAN, problem };
 }
 

@@ -203,7 +203,7 @@ function* findActivity({ context, settings, includes }: Promotion, snapshot: Sna
 
 /** Promotes what has been copied. The copying is stopped first, so that the recorded ends are final. */
 function* promoteForced(promotion: Promotion): Task<Response> {
-  const { context, request, includes } = promotion;
+  const { context, request, state, includes } = promotion;
   const topics = mirrorTopics(context.services.image()).filter(includes);
   const topicIds = topics.map(({ topicId }) => topicId);
   // This can fail, so it precedes the step that cannot be undone.
@@ -221,7 +221,12 @@ function* promoteForced(promotion: Promotion): Task<Response> {
       ...totalLag(reports[at]!),
       ...(stopped.includes(topics[at]!) && { lagOffsets: -1 }),
     })),
-    notes: stopped.map(({ name, mirror }) => `the mirror of ${name} had stopped: ${mirror.stopReason}`),
+    notes: [
+      ...stopped.map(({ name, mirror }) => `the mirror of ${name} had stopped: ${mirror.stopReason}`),
+      ...state.problems
+        .filter(({ topic }) => topic === null || includes({ name: topic }))
+        .map(({ message }) => message),
+    ],
   };
 }
 

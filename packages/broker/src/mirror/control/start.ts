@@ -50,6 +50,11 @@ export function* start(context: ControlContext, request: Request): Task<Response
   const resumed = known?.state === "promoted" ? null : known;
   const wanted = withChanges(resumed ?? DEFAULTS, request);
   const { clusterId, brokers, controllerId } = yield* client.describe([]);
+  if (known?.state === "promoted" && known.sourceClusterId === clusterId) {
+    const remedy =
+      "to make that cluster the standby, run this command there; to copy from it again, run chronik mirror stop first";
+    throw invalid(`this cluster has taken over from cluster ${clusterId}; ${remedy}`);
+  }
   const previous = resumed?.sourceClusterId === clusterId ? resumed : null;
   const own = [...image.nodes.values()].flatMap(({ endpoints }) =>
     endpoints.map(({ host, port }) => `${host}:${port}`),
@@ -92,6 +97,7 @@ export function* start(context: ControlContext, request: Request): Task<Response
     yield* commit(services, { ...NO_CHANGE, expected: expectedSettings(image), replace: previous === null, entries });
     services.ports.logger.info("the mirror was started", { sourceClusterId: settings.sourceClusterId });
   }
+  const kept = [...promotedTopics(image).keys()].filter((name) => !forgotten.includes(name));
   const names = new Set(plan.topics.map(({ source }) => source.name));
   return {
     isStarted,
@@ -102,7 +108,12 @@ export function* start(context: ControlContext, request: Request): Task<Response
     groupCount: plan.groups.groups.filter(({ offsets }) => offsets.keys().some((topic) => names.has(topic))).length,
     aclCount: plan.acls.count,
     quotaCount: plan.quotas.count,
-    notes: [...plan.notes, ...omissions.notes, ...schemas.notes],
+    notes: [
+      ...(kept.length > 0 ? [`these topics were promoted, and are no longer copied: ${listOf(kept)}`] : []),
+      ...plan.notes,
+      ...omissions.notes,
+      ...schemas.notes,
+    ],
     obstacles,
   };
 }

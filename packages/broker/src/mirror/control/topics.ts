@@ -99,7 +99,7 @@ function planTopic(
   const exclude = name === SCHEMAS_TOPIC ? "pass --skip schemas" : "leave it out with --exclude";
   if (local !== undefined && local.mirror === undefined) {
     const conflict = name === SCHEMAS_TOPIC ? ", and its schema ids would conflict with the source's" : "";
-    return `topic ${name} already exists in this cluster${conflict}; delete it here, or ${exclude}`;
+    return `topic ${name} already exists in this cluster${conflict}; delete it here if you need none of its records, or ${exclude}`;
   }
   const idConflict = local === undefined && name === SCHEMAS_TOPIC ? findIdConflict(image, settings) : null;
   if (idConflict !== null) return idConflict;

@@ -154,7 +154,7 @@ export class SourceClient {
       link.connection.close();
       throw invalid(
         `${where} belongs to cluster ${link.clusterId}, but the source is cluster ${this.#clusterId}; ` +
-          `to mirror another cluster, promote or delete the mirror topics, and run chronik mirror start`,
+          "if the source is gone for good, promote or delete the mirror topics, and run chronik mirror stop",
       );
     }
     return yield* exchange(link.connection, api, body, options);

@@ -1,8 +1,9 @@
 import { deleteAcls, errorCodes, type RequestOf } from "@chronik/kafka-protocol";
+import { checkMirroredEntry, topicNamed } from "../../metadata/index.ts";
 import type { Services } from "../../requests/index.ts";
 import { describeInChunks, type ElementOf, type Handler, handler } from "../../requests/index.ts";
 import { filterProblem } from "../authorization/acl-problems.ts";
-import { type AclFilter, matches, readAcl } from "../authorization/acls.ts";
+import { type Acl, type AclFilter, matches, RESOURCE_TYPE, readAcl } from "../authorization/acls.ts";
 import { alterAcls } from "./alter-acls.ts";
 import { NO_AUTHORIZER } from "./no-authorizer.ts";
 
@@ -25,6 +26,17 @@ export function deleteAclsHandler(services: Services): Handler<typeof deleteAcls
       if (error !== errorCodes.NONE) return reject(error, message);
       findMatches(services, wanted, (found) => {
         const stored = [...new Set(found.flat())];
+        const image = services.image();
+        // The ACLs of a promoted topic no longer follow the source.
+        const isOfOwnTopic = ({ resourceType, resourceName }: Acl) =>
+          resourceType === RESOURCE_TYPE.topic &&
+          image.topicIdByName.has(resourceName) &&
+          !topicNamed(image, resourceName)!.mirror;
+        const violation = stored
+          .values()
+          .map((acl) => (isOfOwnTopic(readAcl(acl)) ? null : checkMirroredEntry(image, "acls", acl)))
+          .find(Boolean);
+        if (violation) return reject(violation.error, violation.message);
         const filterResults = wanted.map((filter, index) => {
           const problem = filterProblem(filter);
           if (problem !== null) return { errorCode: errorCodes.INVALID_REQUEST, errorMessage: problem };

@@ -1,5 +1,6 @@
 import { alterClientQuotas, errorCodes, type ResponseInputOf } from "@chronik/kafka-protocol";
 import type { AccessChange, CommandResult } from "../../../metadata/index.ts";
+import { checkMirroredEntry } from "../../../metadata/index.ts";
 import type { Services } from "../../../requests/index.ts";
 import { type ElementOf, type Handler, handler } from "../../../requests/index.ts";
 import { validateAlteration } from "./quota-alterations.ts";
@@ -34,6 +35,8 @@ export function alterClientQuotasHandler(services: Services): Handler<typeof alt
       if (entities.has(alteration.entity)) return NAMED_TWICE;
       entities.add(alteration.entity);
       const changed = [...alteration.values].filter(([key, value]) => value !== (access.clientQuotas.get(key) ?? null));
+      const violation = changed.map(([key]) => checkMirroredEntry(services.image(), "clientQuotas", key)).find(Boolean);
+      if (violation) return violation;
       for (const [key, value] of changed) changes.push({ kind: "clientQuotas", key, value });
       return SUCCESS;
     });
