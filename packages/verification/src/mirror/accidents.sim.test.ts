@@ -108,6 +108,18 @@ it("a topic stops if the source has another batch at its last offset, in the sam
   expect(rig.values("orders")).toEqual(["a"]);
 });
 
+it("resuming with keepsRecords keeps what the source has deleted during the pause", () => {
+  const rig = new TestRig();
+  const topics = Array.from({ length: 40 }, (_, at) => `orders-${at}`);
+  for (const topic of topics) rig.create(topic);
+  for (const topic of topics) rig.write(topic, ["a"]);
+  rig.mirror();
+  rig.stop();
+  for (const topic of topics) rig.succeed(() => rig.source.deleteRecords({ topic, partition: 0 }, 1));
+  rig.mirror({ keepsRecords: 1 });
+  expect(topics.flatMap((topic) => rig.values(topic))).toHaveLength(topics.length);
+});
+
 it("a protected mirror topic keeps the records that the source deletes", () => {
   const rig = new TestRig();
   rig.create("orders");

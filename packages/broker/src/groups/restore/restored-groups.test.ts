@@ -130,3 +130,19 @@ test("a share group with a member waits for its state, and keeps that of a reset
   expect(restore({ isShareGroup: true })).toBe(errorCodes.NONE);
   expect(startOffsets()).toEqual([7, 40]);
 });
+
+test("a mirror renews an unchanged offset after a loss, since it copies the lost records again", () => {
+  const { bench, at, topicId, fetched } = setUp();
+  bench.restoring.clear();
+  bench.mirrors.add("orders");
+  const partitions = [{ partition: 0, offset: 40, metadata: "", batches: [] }];
+  const mirror = (mirroredAtMs: number) => {
+    at.restore(topicId, { groupId: "group", isShareGroup: false, partitions, mirroredAtMs }, () => {});
+    bench.turns.advance(10);
+  };
+  mirror(1);
+  bench.losses.set("orders", [{ leaderEpoch: 3, endOffset: 10 }]);
+  expect(fetched(7)).toMatchObject({ committedOffset: 10 });
+  mirror(2);
+  expect(fetched(7)).toMatchObject({ committedOffset: 40 });
+});

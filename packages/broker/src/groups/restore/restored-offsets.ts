@@ -41,15 +41,19 @@ export class RestoredOffsets {
    */
   mirror(topicId: string, progress: Required<GroupProgress>, respond: (error: number) => void): void {
     const { groupId, partitions, mirroredAtMs } = progress;
+    const { groups, topics } = this.#init;
     const stored = this.#stored(topicId, groupId);
-    const state = this.#init.groups.get(groupId)?.group.state ?? "Empty";
+    const state = groups.get(groupId)?.group.state ?? "Empty";
     const hasMembers = state !== "Empty" && state !== "Dead";
     if (hasMembers || stored.values().some((value) => value.mirroredAtMs === undefined)) {
       const isBehind = partitions.some(({ partition, offset }) => (stored.get(partition)?.offset ?? -1) < offset);
       return respond(isBehind ? errorCodes.OFFSET_OUT_OF_RANGE : errorCodes.NON_EMPTY_GROUP);
     }
     const changed = partitions.filter(({ partition, offset, metadata }) => {
-      return stored.get(partition)?.offset !== offset || stored.get(partition)?.metadata !== metadata;
+      const own = stored.get(partition);
+      // An offset from before a loss is served as the end of what remained, but the mirror has copied the rest again.
+      const losses = topics.lossesOf?.(topics.nameOf(topicId)!, partition) ?? {};
+      return own?.offset !== offset || own.metadata !== metadata || (own.lossEpoch ?? -1) !== lastLossEpoch(losses);
     });
     // A delayed request must not undo a later one, which may have been the last before the promotion.
     const isLate = changed.some(({ partition }) => (stored.get(partition)?.mirroredAtMs ?? -1) > mirroredAtMs);

@@ -41,6 +41,7 @@ export class CoordinatorBench {
   readonly losses = new Map<string, readonly LogLoss[]>();
   /** The topics that are being restored with their groups. */
   readonly restoring = new Set<string>();
+  readonly mirrors = new Set<string>();
   /** The deleted topics that wait for the backup, by name. */
   readonly deleted = new Map<string, readonly TopicImage[]>();
   syncMetadata = (done: () => void): void => done();
@@ -79,6 +80,7 @@ export class CoordinatorBench {
       lossesOf: (topic) => ({ losses: this.losses.get(topic) ?? [] }),
       deleted: () => this.deleted,
       isRestoring: (topic) => this.restoring.has(topic),
+      isMirror: (topic) => this.mirrors.has(topic),
       get version() {
         return [...topicIds.keys()].join();
       },

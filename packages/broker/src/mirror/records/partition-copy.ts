@@ -28,6 +28,8 @@ export interface CopyHost {
   nowMs(): number;
   /** Returns undefined if the topic is no longer a mirror. */
   mirrorOf(partition: Partition): TopicMirror | undefined;
+  /** Whether the records that the source deletes stay here. */
+  keepsRecords(partition: Partition): boolean;
   /** Reports offsets that the source has deleted before they were copied. */
   onSkipped(copy: PartitionCopy, from: number, to: number): void;
 }
@@ -154,7 +156,7 @@ export class PartitionCopy {
     } else if (wasRejected && offset === this.#startOffset)
       this.fail(`the source rejects its own first offset, ${offset}`);
     else if (offset > Math.max(logEndOffset, this.#startOffset) && logEndOffset > 0 && !isRepartition(this.partition)) {
-      if (!this.partition.config.keepsRecords) this.#host.onSkipped(this, logEndOffset, offset);
+      if (!this.#host.keepsRecords(this.partition)) this.#host.onSkipped(this, logEndOffset, offset);
       else this.stopReason = `the source deleted offsets ${logEndOffset} to ${offset - 1} before they were copied`;
     }
     this.#startOffset = offset;
@@ -223,7 +225,7 @@ export class PartitionCopy {
     if (obstacle !== null) return null;
     this.sourceEndOffset = highWatermark;
     // With `keepsRecords`, only the placeholders before the first record are deleted.
-    const deletedOffset = this.partition.config.keepsRecords ? 0 : fetched.logStartOffset;
+    const deletedOffset = this.#host.keepsRecords(this.partition) ? 0 : fetched.logStartOffset;
     this.#deletedOffset = Math.max(this.#deletedOffset, deletedOffset, fetchOffset > logEndOffset ? fetchOffset : 0);
     this.#startOffset = Math.max(this.#startOffset, Math.min(fetched.logStartOffset, fetchOffset));
     this.#milestone ??= { atMs: asked.atMs, offset: highWatermark };
@@ -289,7 +291,7 @@ export class PartitionCopy {
     const recorded = this.#recorded();
     const { compaction } = this.partition.config;
     // With `keepsRecords`, a topic that is not compacted here is meant to keep deleted keys.
-    const keepsKeys = compaction === null && this.#host.mirrorOf(this.partition)?.keepsRecords === true;
+    const keepsKeys = compaction === null && this.#host.keepsRecords(this.partition);
     if (recorded === undefined || keepsKeys || this.partition.replica.logEndOffset === 0) return false;
     // The controller may not yet have copied settings that were changed during an outage.
     const { deleteRetentionMs = Number.POSITIVE_INFINITY } = compaction ?? {};

@@ -48,6 +48,8 @@ export class RecordCopier {
         const mirror = services.image().topics.get(key.topicId)?.mirror;
         return mirror !== undefined && isFetched(mirror) ? mirror : undefined;
       },
+      // A change of the settings applies at once, although it reaches the topics only in the controller's next round.
+      keepsRecords: ({ config }) => config.keepsRecords === true || settingsOf(services.image())?.keepsRecords === true,
       onSkipped: ({ partition: { topic, key } }, from, to) => {
         const range = { topic, partition: key.partition, from, to };
         if (!this.skipped.has(topic)) logger.warn("the source has deleted records before they were mirrored", range);

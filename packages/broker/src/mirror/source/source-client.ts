@@ -14,6 +14,9 @@ import type { MirrorSource, SourceConnection, SourceRegistry, SourceRequestOptio
 /** The first version of Metadata with topic ids that are always set, from Kafka 3.1. */
 const METADATA_VERSION_MIN = 12;
 
+/** The brokers that any client of this node has seen last, so that a new one does not depend on a bootstrap server. */
+const DISCOVERED = new WeakMap<MirrorSource, ReadonlyMap<number, Address>>();
+
 interface Link {
   readonly connection: SourceConnection;
   /** The cluster that the broker has named. */
@@ -58,7 +61,8 @@ export class SourceClient {
    * is soon left out.
    */
   *describe(topics: readonly string[] | null): Task<MetadataResponse> {
-    const known = [...this.#brokers.values()];
+    const discovered = this.#clusterId === null ? undefined : DISCOVERED.get(this.#source());
+    const known = [...(discovered?.values() ?? [])];
     const first = this.#turn++ % Math.max(1, known.length);
     let failure: MirrorError | undefined;
     for (const list of [[...known.slice(first), ...known.slice(0, first)], null]) {
@@ -69,10 +73,10 @@ export class SourceClient {
           continue;
         }
         this.#brokers = new Map(response.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]));
+        DISCOVERED.set(this.#source(), this.#brokers);
         return response;
       }
     }
-    this.#brokers = new Map();
     throw failure ?? invalid("the source has no bootstrap servers");
   }
 

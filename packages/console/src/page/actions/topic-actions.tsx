@@ -64,9 +64,9 @@ export function TopicActions({ topic }: { topic: TopicDetails }) {
         </Action>
       )}
       {topic.mirror === undefined && (
-      <Action label="Empty">
-        <EmptyDialog topic={topic} path={path} />
-      </Action>
+        <Action label="Empty">
+          <EmptyDialog topic={topic} path={path} />
+        </Action>
       )}
       <Action label="Delete">
         <DeleteDialog topic={topic} path={path} />
@@ -102,7 +102,13 @@ function EmptyDialog({ topic: { name, topicId, partitionCount }, path }: { topic
   );
 }
 
-function DeleteDialog({ topic: { name, topicId, partitionCount, mirror }, path }: { topic: TopicDetails; path: string }) {
+function DeleteDialog({
+  topic: { name, topicId, partitionCount, mirror },
+  path,
+}: {
+  topic: TopicDetails;
+  path: string;
+}) {
   const [query] = useState({ topicId });
   const loss = useJobLoss(`${path}/delete-preview`);
   const run = async () => {
@@ -116,7 +122,9 @@ function DeleteDialog({ topic: { name, topicId, partitionCount, mirror }, path }
       consequence={
         `This permanently deletes the topic with its ${counted(partitionCount, "partition")}, all of its records, its ` +
         "settings and the offsets that groups have committed for it. " +
-        (mirror ? "If the source has it, a running mirror copies it again." : "A running client may create it again automatically.")
+        (mirror
+          ? "If the source has it, a running mirror copies it again."
+          : "A running client may create it again automatically.")
       }
       confirmLabel="Delete topic"
       isDestructive

@@ -54,7 +54,11 @@ export function MirrorView({ query }: { query: Query }) {
       <div class="title">
         <h1 class="grows">Mirror</h1>
         {mirror.data && (
-          <Search label="Search topics" value={search} onSearch={(text) => replaceAddress(MIRROR_PATH, { search: text })} />
+          <Search
+            label="Search topics"
+            value={search}
+            onSearch={(text) => replaceAddress(MIRROR_PATH, { search: text })}
+          />
         )}
       </div>
       <Loaded of={mirror}>

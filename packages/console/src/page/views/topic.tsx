@@ -39,7 +39,8 @@ export function TopicView({ name, part, query }: { name: string; part: string | 
       {topic.data?.mirror && (
         <p class="limit-note muted">
           <span class="tag">read-only</span>
-          This topic is a <a href={linkTo(MIRROR_PATH, { search: name })}>mirror</a> of a topic in another cluster. Until it is promoted, its records and its copied settings can be changed only there.
+          This topic is a <a href={linkTo(MIRROR_PATH, { search: name })}>mirror</a> of a topic in another cluster.
+          Until it is promoted, its records and its copied settings can be changed only there.
         </p>
       )}
       <Tabs
@@ -59,7 +60,12 @@ export function TopicView({ name, part, query }: { name: string; part: string | 
           ) : part === "settings" ? (
             <Settings entries={data.configs} query={query} path={["topics", name, "settings"]} />
           ) : (
-            <RecordsView topic={name} partitionCount={data.partitionCount} isReadOnly={data.mirror !== undefined} query={query} />
+            <RecordsView
+              topic={name}
+              partitionCount={data.partitionCount}
+              isReadOnly={data.mirror !== undefined}
+              query={query}
+            />
           )
         }
       </Loaded>

@@ -10,7 +10,15 @@ function described(topics: readonly Partial<Topic>[], rest: Partial<MirrorDescri
   const settings = { sourceClusterId: "source", topics: [], excludedTopics: [], skippedParts: [] };
   const topic = { partitionCount: 1, state: "following", reason: null, lagMs: 10, lagOffsets: 0 };
   return {
-    ...{ throttleTimeMs: 0, errorCode: 0, errorMessage: null, state: "following", offsetsAgeMs: -1, completeAgeMs: -1 },
+    ...{
+      throttleTimeMs: 0,
+      errorCode: 0,
+      errorMessage: null,
+      state: "following",
+      offsetsAgeMs: -1,
+      lateCheckFailure: null,
+      completeAgeMs: -1,
+    },
     settings: { ...settings, bytesPerSecond: 0, keepsRecords: false },
     topics: topics.map((each, at) => ({ ...topic, name: `topic-${at}`, ...each })),
     problems: [],

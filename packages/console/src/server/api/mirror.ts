@@ -17,8 +17,10 @@ export async function readMirror({ cluster, facts, query }: ApiRequest): Promise
 
 /** Summarizes all topics, and lists one page of those whose names contain `search`. */
 export function mirrorOf(described: MirrorDescription, search: string, page: Page): Mirror | null {
-  const { state, settings, offsetsAgeMs, problems } = described;
+  const { state, settings, offsetsAgeMs, lateCheckFailure } = described;
   if (state === "none") return null;
+  const unchecked = lateCheckFailure ? [{ message: `late writes may go unnoticed: ${lateCheckFailure}` }] : [];
+  const problems = [...unchecked, ...described.problems];
   const topics = described.topics.map(topicOf);
   const matching = topics.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()));
   matching.sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state) || (a.name < b.name ? -1 : 1));
