@@ -2,7 +2,9 @@ import { dropNotes } from "@chronik/wal/internal";
 import type { ReplicaServices, Scrubber } from "../partitions/index.ts";
 import { mirrorTopics } from "./settings.ts";
 
-/** Returns the mirror topics of which this node has a corrupt replica, or one from which a repair has dropped records. */
+/**
+ * Returns the mirror topics of which this node has a corrupt replica, or one from which a repair has dropped records.
+ */
 export function findDamagedTopics(
   { image, ports, options }: ReplicaServices,
   scrubber: Pick<Scrubber, "findings">,

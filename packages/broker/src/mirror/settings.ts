@@ -83,7 +83,9 @@ export function isFetched({ sourceTopicId }: Pick<TopicMirror, "sourceTopicId">)
   return sourceTopicId !== ZERO_UUID;
 }
 
-/** Returns whether the settings ask for a topic. The topics of the source's own brokers count only if they are named. */
+/**
+ * Returns whether the settings ask for a topic. The topics of the source's own brokers count only if they are named.
+ */
 export function isSelected({ topics, excludedTopics, skippedParts }: MirrorSettings, name: string): boolean {
   if (excludedTopics.some((pattern) => matchesPattern(pattern, name))) return false;
   if (name === SCHEMAS_TOPIC) return !skippedParts.includes("schemas");

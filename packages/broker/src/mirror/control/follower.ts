@@ -10,7 +10,10 @@ import { findLaggard, publishOffsets, type Snapshot, takeSnapshot, withinEnds } 
 
 /** The pause between two rounds is ten times the time that the source took to respond, within these limits. */
 const PAUSE_MS = { min: 2000, max: 30_000, factor: 10 };
-/** The first wait for the records of a snapshot. It doubles, so a small copy is complete soon and a large one costs little. */
+/**
+ * The first wait for the records of a snapshot. It doubles, so a small copy is complete soon and a large one costs
+ * little.
+ */
 const CHECK_MS = 25;
 /** All offsets are sent again this often, because they may have been deleted here, or may have expired. */
 const REPUBLISH_MS = 60_000;
@@ -32,7 +35,9 @@ export class FollowerState {
   schemasFailure: string | null = null;
   /** By promoted topic, the ranges of offsets that the source has beyond the copy. */
   lateRanges: ReadonlyMap<string, readonly string[]> = new Map();
-  /** When a planned promotion last found new records at the source, and the ends of the logs since, if it has read them. */
+  /**
+   * When a planned promotion last found new records at the source, and the ends of the logs since, if it has read them.
+   */
   written: { readonly atMs: number; readonly ends: string | null } = { atMs: Number.NEGATIVE_INFINITY, ends: null };
   /** Why the last search for those was incomplete. */
   lateCheckFailure: string | null = null;

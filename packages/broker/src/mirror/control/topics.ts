@@ -147,7 +147,9 @@ function planTopic(
   return { command: { ...growth, kind: "updateMirrorTopic", configs: changed, keepsRecords }, uncopied };
 }
 
-/** One broker may lag behind, or hide a topic that the mirror may no longer describe, so all must confirm a deletion. */
+/**
+ * One broker may lag behind, or hide a topic that the mirror may no longer describe, so all must confirm a deletion.
+ */
 function* confirmDeletions({ client }: ControlContext, missing: readonly MirrorTopic[]): Task<MetadataCommand[]> {
   if (missing.length === 0) return [];
   const names = missing.map(({ name }) => name);

@@ -13,7 +13,9 @@ const RESPONSES_BYTES_MAX = 24 * MIB;
 const RESPONSE_BYTES = { min: MIB, max: 8 * MIB };
 const PARTITION_BYTES_MAX = 4 * MIB;
 const WAIT_MS_MAX = 500;
-/** After a small response, the next fetch waits this long, so that a steady trickle does not cost a request per batch. */
+/**
+ * After a small response, the next fetch waits this long, so that a steady trickle does not cost a request per batch.
+ */
 const PAUSE_MS = 20;
 const SMALL_RESPONSE_BYTES = 256 * 1024;
 /** The first version with topic ids, which keep a re-created topic from being taken for the original. */

@@ -15,7 +15,9 @@ import { differs } from "./last-batch.ts";
 
 const RETRY_MS_MIN = 100;
 const RETRY_MS_MAX = 5000;
-/** The time of a compacted partition is recorded this many times per `delete.retention.ms`, but at most once a minute. */
+/**
+ * The time of a compacted partition is recorded this many times per `delete.retention.ms`, but at most once a minute.
+ */
 const RECORDS_PER_RETENTION = 4;
 const RECORD_INTERVAL_MS_MIN = 60_000;
 /** Appends that may await their commit while the next fetch is in flight. */

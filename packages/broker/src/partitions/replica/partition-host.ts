@@ -43,7 +43,9 @@ export interface PartitionConfig {
   readonly isRestoring?: boolean;
   /** Whether the topic is a read-only mirror. It then accepts only copied batches too. Default: false. */
   readonly isMirror?: boolean;
-  /** Whether a mirror keeps the records that its source deletes, as asked or because it is protected. Default: false. */
+  /**
+   * Whether a mirror keeps the records that its source deletes, as asked or because it is protected. Default: false.
+   */
   readonly keepsRecords?: boolean;
   /** Whether the topic was deleted, and is kept only for the backup. It then accepts no batches. Default: false. */
   readonly isDeleted?: boolean;

@@ -26,7 +26,9 @@ import { CompactedPart } from "./compacted-part.ts";
 import { hasRemovedTombstones, requireAllTombstones } from "./removed-tombstones.ts";
 import { scanBatches } from "./scan-batches.ts";
 
-/** The writer of a batch: a client, or a local coordinator, whose batches have no sequences and need no verification. */
+/**
+ * The writer of a batch: a client, or a local coordinator, whose batches have no sequences and need no verification.
+ */
 export type AppendOrigin = "client" | "coordinator";
 
 /** A validated record batch for a log that this node leads. */
