@@ -13,6 +13,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   clients: "tools/compat/clients/main.ts",
   "clients -- security": "tools/compat/security/main.ts",
   "clients -- import": "tools/compat/import/main.ts",
+  "clients -- mirror": "tools/compat/mirror/main.ts",
   "clients -- rollback": "tools/compat/rollback/main.ts",
   "clients -- admin": "tools/compat/admin.ts",
   "clients -- schemas": "tools/compat/schemas/main.ts",
