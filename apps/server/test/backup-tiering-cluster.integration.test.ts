@@ -6,6 +6,7 @@
 
 import * as fs from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka, logLevel } from "kafkajs";
 import { expect, onTestFinished } from "vitest";
 import {
@@ -93,6 +94,8 @@ test("a producer continues on a new replica that has only its marker, because it
   const producer = await connectProducer(kafka);
   const first = await producer.transaction();
   await first.send({ topic: "clicks", messages: [{ value: "first" }] });
+  // The next record starts a new segment only if this one is older than `segment.ms`.
+  await sleep(5);
   // Its timestamp keeps this record and the marker on disk.
   await kafka.produce("clicks", [{ value: "plain", timestamp: Date.now() + 600_000 }]);
   await first.commit();
