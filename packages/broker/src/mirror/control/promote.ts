@@ -150,14 +150,8 @@ function* catchUp(promotion: Promotion, snapshot: Snapshot, confirmedSinceMs?: n
 
 function rejectProblems({ includes }: Promotion, problems: readonly Problem[]): void {
   const own = problems.filter(({ topic }) => topic === null || includes({ name: topic }));
-  if (own.length > 0)
-    throw invalid(
-      listOf(
-        own.map(({ message }) => message),
-        20,
-        "\n",
-      ),
-    );
+  const messages = own.map(({ message }) => message);
+  if (messages.length > 0) throw invalid(listOf(messages, 20, "\n"));
 }
 
 /** Returns what shows that clients still use the topics at the source. */

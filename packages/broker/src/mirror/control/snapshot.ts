@@ -27,7 +27,7 @@ export interface Snapshot {
   readonly partitions: readonly SourcePartition[];
 }
 
-/** What became of a snapshot's offsets. */
+/** The result of committing a snapshot's group offsets in this cluster. */
 export interface Publication {
   /** The groups that consume here, and are not behind the source. */
   readonly movedGroupIds: readonly string[];

@@ -21,7 +21,7 @@ const SMALL_RESPONSE_BYTES = 256 * 1024;
 /** The first version with topic ids, which keep a re-created topic from being taken for the original. */
 const FETCH_VERSION_MIN = 13;
 
-/** What the fetch loops of one node share. */
+/** The state that all fetch loops of one node share. */
 export interface FetchContext {
   readonly services: ReplicaServices;
   readonly client: SourceClient;
