@@ -104,6 +104,16 @@ test("does not follow a corrupt length beyond the checkpointed bytes", () => {
   expect(walk(bytes, checkpointOf(5)).intactOffsets).toEqual([2, 3, 4, 5]);
 });
 
+test.for([false, true])("does not follow a corrupt length to the end of the segment (bare: %s)", (isBare) => {
+  const last = makeBatch({ baseOffset: 2, payloadBytes: 2048 - BATCH_BYTES - framing.headerBytes, fill: 97 });
+  const bytes = concatenated([...batches(0, 2), last]);
+  // Adds 2,048 to the first length. The zeroed header cannot confirm the real one.
+  bytes[10]! ^= 8;
+  bytes.fill(0, BATCH_BYTES, BATCH_BYTES + framing.headerBytes);
+  const limits = isBare ? NO_CHECKPOINT : { ...checkpointOf(3), checkpointedBytes: bytes.length };
+  expect(walk(bytes, limits).intactOffsets).toEqual([2]);
+});
+
 test("lists a checkpointed batch between two corrupt headers", () => {
   const bytes = concatenated(batches(0, 6));
   const corruptPositions = [BATCH_BYTES, 3 * BATCH_BYTES];

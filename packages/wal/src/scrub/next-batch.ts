@@ -118,7 +118,10 @@ export function* endWithOtherLength(
   const offset = frame.lastOffset + 1;
   for (let bit = 1; bit <= ONE_BATCH_BYTES_MAX; bit *= 2) {
     for (const sizeBytes of [frame.sizeBytes + bit, frame.sizeBytes - bit]) {
-      if (sizeBytes <= 0 || !(yield* isContinued(segment, start.position, { ...frame, sizeBytes }))) continue;
+      if (sizeBytes <= 0) continue;
+      // The header at the real end may be corrupt too, and a length that has grown would then hide intact batches.
+      const isCheap = sizeBytes < frame.sizeBytes && sizeBytes <= UNCONFIRMED_BYTES_MAX;
+      if (!isCheap && !(yield* isContinued(segment, start.position, { ...frame, sizeBytes }))) continue;
       const end = { offset, position: start.position + sizeBytes };
       if (yield* isOneBatch(segment, start, end)) return end;
     }
