@@ -26,6 +26,17 @@ it("counts the retained records of partitions without a committed offset", async
   ]);
 });
 
+it.each([
+  [40, 0],
+  [25, 15],
+  [5, 30],
+])("counts only the retained records if the log starts at offset %i", async (start, lag) => {
+  const committed = [{ topic: "orders", partition: 0, offset: 10 }];
+  const lookUp = async (_: unknown, time: number) => new Map([["orders-0", time === EARLIEST ? start : 40]]);
+  const [lags] = await readLags([{ committed, members: [] }], committed, lookUp, async () => new Map());
+  expect(lags).toMatchObject([{ committed: 10, end: 40, lag }]);
+});
+
 it("does not count deleted records in the lag of a share group", async () => {
   const committed = [{ topic: "jobs", partition: 0, offset: 10, lag: 95 }];
   const lookUp = async (_: unknown, time: number) => new Map([["jobs-0", time === EARLIEST ? 100 : 105]]);
@@ -40,7 +51,7 @@ it.each([
 ])("does not count the gap of a restore in the lag at offset %i", async (offset, lag) => {
   const committed = [{ topic: "orders", partition: 0, offset }];
   const gaps = new Map([["orders-0", [{ firstOffset: 5, endOffset: 1000 }]]]);
-  const lookUp = async () => new Map([["orders-0", 1005]]);
+  const lookUp = async (_: unknown, time: number) => new Map([["orders-0", time === EARLIEST ? 0 : 1005]]);
   const [lags] = await readLags([{ committed, members: [] }], committed, lookUp, async () => gaps);
   expect(lags).toMatchObject([{ committed: offset, end: 1005, lag }]);
 });

@@ -21,8 +21,8 @@ export interface PartitionLag extends TopicPartition {
   /** Null if the partition was deleted, is offline or is being restored. */
   readonly end: number | null;
   /**
-   * Without a committed offset, all records of the partition count. Null if the log's offsets are unknown, or if a
-   * share group has no start offset: by default, it will skip the existing records.
+   * Counts only retained records: all of them if there is no committed offset. Null if the log's offsets are unknown,
+   * or if a share group has no start offset: by default, it will skip the existing records.
    */
   readonly lag: number | null;
 }
@@ -52,25 +52,18 @@ export async function readLags<Partition extends TopicPartition>(
 ): Promise<PartitionLag[][]> {
   const byTopic = Map.groupBy(existing, ({ topic }) => topic);
   const consumed = new Set<Partition>();
-  const withStart = new Set<Partition>();
   const positions = groups.map((group) => {
     const own = new Map(group.committed.map((each) => [keyOf(each), each]));
     for (const each of consumedTopics(group).flatMap((topic) => byTopic.get(topic) ?? [])) {
       consumed.add(each);
-      const hasOffset = own.has(keyOf(each));
-      if (group.type === "share" ? hasOffset : !hasOffset) withStart.add(each);
-      if (hasOffset) continue;
+      if (own.has(keyOf(each))) continue;
       own.set(keyOf(each), { topic: each.topic, partition: each.partition, offset: null });
     }
     return [...own.values()].sort(comparePartitions);
   });
-  const find = async (partitions: ReadonlySet<Partition>, timestamp: number) =>
-    partitions.size === 0 ? new Map<string, number>() : lookUp([...partitions], timestamp);
-  const [starts, ends, gaps] = await Promise.all([
-    find(withStart, EARLIEST),
-    find(consumed, LATEST),
-    readGaps([...consumed]),
-  ]);
+  const find = async (timestamp: number) =>
+    consumed.size === 0 ? new Map<string, number>() : lookUp([...consumed], timestamp);
+  const [starts, ends, gaps] = await Promise.all([find(EARLIEST), find(LATEST), readGaps([...consumed])]);
   return positions.map((own, index) =>
     own.map(({ topic, partition, offset: committed, lag: reported }) => {
       const key = keyOf({ topic, partition });
@@ -79,9 +72,9 @@ export async function readLags<Partition extends TopicPartition>(
       const isShare = groups[index]!.type === "share";
       const from = committed ?? (isShare ? null : start);
       const lag = reported ?? (from === null || end === null ? null : countOffsets(gaps.get(key), from, end));
-      // Without members, nothing advances a share group's start offset past the records that were deleted.
+      // Deleting records does not move a group's offset, which can therefore be before the start of the log.
       const retained =
-        isShare && start !== null && end !== null ? countOffsets(gaps.get(key), start, end) : Number.POSITIVE_INFINITY;
+        start !== null && end !== null ? countOffsets(gaps.get(key), start, end) : Number.POSITIVE_INFINITY;
       return { topic, partition, committed, end, lag: lag && Math.min(lag, retained) };
     }),
   );

@@ -98,7 +98,8 @@ function* positionsIn(
     const commit = commits.get(partition);
     const committed = commit !== undefined && isCurrent(commit) ? rewound(commit, image).offset : undefined;
     const log = source.offsets(topicId, partition);
-    const from = committed ?? log?.logStartOffset;
+    // Deleting records does not move the committed offset, which can therefore be before the start of the log.
+    const from = committed === undefined ? log?.logStartOffset : Math.max(committed, log?.logStartOffset ?? 0);
     const lag =
       log === undefined || from === undefined ? undefined : countOffsets(image.restoreGaps, from, log.highWatermark);
     yield { partition, committed, lag };

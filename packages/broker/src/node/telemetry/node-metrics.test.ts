@@ -1,6 +1,7 @@
 import {
   consumerGroupHeartbeat,
   createTopics,
+  deleteRecords,
   deleteTopics,
   encodeBatch,
   fetch,
@@ -84,6 +85,14 @@ it("reports consumer lag", () => {
     ];
   };
   expect(lag()).toEqual([2, 2, 1]);
+  const trim = (offset: number) => {
+    const topics = [{ name: "t", partitions: [{ partitionIndex: 0, offset }] }];
+    client.ask(deleteRecords, { topics, timeoutMs: 1000 }, { version: 2 });
+  };
+  trim(2);
+  expect(lag()).toEqual([1, 1, 1]);
+  trim(3);
+  expect(lag()).toEqual([0, 0, 1]);
   commit(3);
   expect(lag()).toEqual([0, 0, 3]);
 });
