@@ -240,6 +240,9 @@ test("a remote user has no actions while a host-specific ACL applies", async () 
 
   const acl = { permission: "ALLOW", operation: "ALL", resourceType: "TOPIC", patternType: "LITERAL" };
   const allow = { ...acl, principal: "User:bob", resourceName: "pay", host: "*" };
+  for (const mistake of [{ resourceName: "pay*" }, { resourceName: "pay,salaries" }, { host: "app.example" }]) {
+    expect((await browser.send("POST", "/api/acls", { acls: [allow, { ...allow, ...mistake }] })).status).toBe(400);
+  }
   const withInvalidDeny = { acls: [allow, { ...allow, permission: "DENY", principal: "bob" }] };
   expect(await browser.send("POST", "/api/acls", withInvalidDeny)).toMatchObject(failure(400, "invalid principal"));
   expect((await browser.get("/api/acls")).body.acls).not.toContainEqual(allow);

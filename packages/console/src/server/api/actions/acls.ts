@@ -45,7 +45,7 @@ export async function readAcls({ cluster }: ApiRequest): Promise<AclList> {
 /** `POST acls` */
 export async function createAcls({ cluster, body, query }: ApiRequest): Promise<void> {
   const acls = aclsIn(body);
-  for (const acl of acls.filter(({ permission }) => permission === "DENY")) {
+  for (const acl of acls) {
     const mistake = mistakeIn(acl, booleanIn(query, "strict") ?? false);
     if (mistake !== null) throw new RequestError(400, mistake);
   }
@@ -61,7 +61,7 @@ export async function deleteAcls({ cluster, body }: ApiRequest): Promise<void> {
 }
 
 /**
- * Returns why a DENY would leave open what it seems to close, or null.
+ * Returns why an ACL would not allow or deny what it seems to, or null.
  *
  * @param isStrict Whether to include names that are legal, but almost certainly mistyped.
  */
