@@ -13,6 +13,8 @@ export interface ApiError {
   readonly signIn?: boolean;
   /** An access token is required first. See {@link AdminToken}. */
   readonly needsToken?: boolean;
+  /** The change may have taken effect, or may still do so. */
+  readonly isOutcomeUnknown?: boolean;
 }
 
 /**

@@ -32,6 +32,11 @@ export function App() {
       </button>
       <Header state={state} section={address.path[0] ?? "cluster"} hasAccess={hasAccess} />
       <main id="main" ref={main} tabIndex={-1}>
+        {hasAccess && state.signOutError !== undefined && (
+          <div class="sign-out-failure">
+            <Failure error={state.signOutError} retry={state.signOut} />
+          </div>
+        )}
         {crash !== undefined ? (
           <Failure error={new RequestError(`This view failed: ${crash}`, 0)} retry={resetError} />
         ) : error?.needsToken ? (

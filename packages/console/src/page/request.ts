@@ -9,12 +9,16 @@ export class RequestError extends Error {
   readonly signIn: boolean;
   /** Whether the node requires an access token. */
   readonly needsToken: boolean;
+  /** Whether a change may have taken effect despite the error. */
+  readonly isOutcomeUnknown: boolean;
 
-  constructor(message: string, status: number, { signIn = false, needsToken = false }: Partial<ApiError> = {}) {
+  constructor(message: string, status: number, details: Partial<ApiError> = {}) {
+    const { signIn = false, needsToken = false, isOutcomeUnknown = false } = details;
     super(message);
     this.status = status;
     this.signIn = signIn;
     this.needsToken = needsToken;
+    this.isOutcomeUnknown = isOutcomeUnknown;
   }
 }
 
@@ -35,7 +39,7 @@ let csrfToken = "";
 /** @throws RequestError */
 export async function requestJson<T>(path: string, options: RequestOptions = {}): Promise<T> {
   const response = await send(path, options);
-  return response.json().catch(onNetworkError);
+  return response.json().catch((error) => onNetworkError(error, options));
 }
 
 /** Requests the session and stores its CSRF token. */
@@ -52,10 +56,10 @@ export async function requestSession(path: "session" | "token", options: Request
  */
 export async function send(path: string, options: RequestOptions = {}): Promise<Response> {
   let response = await fetchFrom(path, options);
-  if (response.status === 403 && options.method !== undefined && (await hasNewToken())) {
+  if (response.status === 403 && isChange(options) && (await hasNewToken())) {
     response = await fetchFrom(path, options);
   }
-  if (!response.ok) throw await failureOf(response);
+  if (!response.ok) throw await failureOf(response, options);
   return response;
 }
 
@@ -77,31 +81,46 @@ function fetchFrom(path: string, options: RequestOptions): Promise<Response> {
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     ...(signal === undefined ? {} : { signal }),
   });
-  return fetch(request).catch(onNetworkError);
+  return fetch(request).catch((error) => onNetworkError(error, options));
 }
 
 /** An aborted request is rethrown as is, so that no error is shown. */
-function onNetworkError(error: Error): never {
+function onNetworkError(error: Error, options: RequestOptions): never {
   if (error.name === "AbortError") throw error;
-  throw new RequestError("The node is not responding.", 0);
+  throw new RequestError("The node is not responding.", 0, { isOutcomeUnknown: isChange(options) });
+}
+
+function isChange({ method = "GET" }: RequestOptions): boolean {
+  return method !== "GET";
+}
+
+/** Lets the node detect a repetition. `crypto.randomUUID` is unavailable over plain HTTP from another machine. */
+function newRequestId(): string {
+  return crypto.getRandomValues(new Uint32Array(4)).join("-");
 }
 
 function headersFor(method: string, body: object | undefined): Record<string, string> {
   return {
-    ...(method === "GET" ? {} : { "x-chronik-console": csrfToken }),
+    ...(method === "GET" ? {} : { "x-chronik-console": csrfToken, "x-chronik-request": newRequestId() }),
     ...(body === undefined ? {} : { "content-type": "application/json" }),
   };
 }
 
 /** The API responds with JSON, but the admin port's access check or a proxy may respond with plain text. */
-async function failureOf(response: Response): Promise<RequestError> {
+async function failureOf(response: Response, options: RequestOptions): Promise<RequestError> {
+  const { status, statusText } = response;
   const text = await response.text().catch(() => "");
   try {
     const body = JSON.parse(text) as ApiError;
-    if (typeof body.error === "string") return new RequestError(body.error, response.status, body);
+    // A gateway's error can have the same form as the node's.
+    const isGatewayError = isChange(options) && (status === 502 || status === 504);
+    const isOutcomeUnknown = body.isOutcomeUnknown ?? isGatewayError;
+    if (typeof body.error === "string") return new RequestError(body.error, status, { ...body, isOutcomeUnknown });
   } catch {
     // Not JSON.
   }
-  const message = text.length > 0 && text.length < 300 && !text.includes("<") ? text.trim() : response.statusText;
-  return new RequestError(message || `The node responded with status ${response.status}.`, response.status);
+  const message = text.length > 0 && text.length < 300 && !text.includes("<") ? text.trim() : statusText;
+  // A proxy may have passed the request on before it failed.
+  const isOutcomeUnknown = isChange(options) && status >= 500;
+  return new RequestError(message || `The node responded with status ${status}.`, status, { isOutcomeUnknown });
 }

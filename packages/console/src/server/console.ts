@@ -12,6 +12,7 @@ import { permits, writeLimitOf } from "./access/write-policy.ts";
 import type { ConsoleNode, Denial } from "./console-node.ts";
 import { forward, type JobResult, runJob } from "./forward.ts";
 import { availableListener, chooseListener, type ListenerChoice, ownHost } from "./listener-choice.ts";
+import { ReceivedChanges } from "./received-changes.ts";
 import { sendError, sendJson } from "./responses.ts";
 import { SessionRoutes } from "./session-routes.ts";
 import { serveFile } from "./static-files.ts";
@@ -49,6 +50,7 @@ const CSRF_HEADER = "x-chronik-console";
 export const REQUESTS_MAX = 32;
 const BODY_BYTES_MAX = 8 * 1024 * 1024;
 const UNAUTHENTICATED = { error: "Sign in first.", signIn: true };
+const REPEATED = { error: "The connection was lost before the response arrived.", isOutcomeUnknown: true };
 
 /**
  * Serves the console's page and its `/api/` routes. It handles tokens, sessions and CSRF checks itself, and forwards
@@ -63,6 +65,7 @@ export class Console {
   readonly #thread: ConsoleThread;
   readonly #sessions = new Sessions({ onEnd: (id) => this.#thread.forget(id) });
   readonly #cookie: SessionCookie;
+  readonly #changes = new ReceivedChanges();
   readonly #sockets = new Set<Socket>();
   /** Oldest first. */
   readonly #requestsInFlight = new Set<{ readonly owner: string; readonly response: ServerResponse }>();
@@ -217,6 +220,7 @@ export class Console {
     const registry = this.#node.readRegistry === null ? {} : { registryCaller: registryCallerOf(visit) };
     // The browser may have disconnected while the body was being read.
     if (response.destroyed) return;
+    if (!isReading(request) && this.#changes.isRepeated(request)) return sendError(response, 409, REPEATED);
     // A stream outlasts changes of the ACLs.
     const hasLostAccess = (): boolean => this.#hasEnded(visit) || this.#hostProblemOf(visit) !== null;
     forward(this.#thread, { ...job, ...registry }, response, hasLostAccess);

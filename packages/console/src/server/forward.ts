@@ -1,5 +1,6 @@
 import type { ServerResponse } from "node:http";
 import { beginResponse, sendError } from "./responses.ts";
+import { interruptionOf } from "./thread/change.ts";
 import type { ConsoleThread } from "./thread/console-thread.ts";
 import type { Job } from "./thread/messages.ts";
 
@@ -8,7 +9,7 @@ export interface JobResult {
   readonly body: unknown;
 }
 
-const FAILED = "The console's worker thread failed. Try again.";
+const FAILED = "The console's worker thread failed. It restarts with the next request.";
 /** A browser that reads nothing for this long is disconnected, so that it does not hold a download slot. */
 const STALL_MS_MAX = 60_000;
 const SESSION_ENDED = { error: "Your session has ended. Sign in again.", signIn: true };
@@ -30,7 +31,7 @@ export function forward(
     head(status, headers) {
       if (!hasSessionEnded()) return beginResponse(response, status, headers).flushHeaders();
       cancel();
-      sendError(response, 401, SESSION_ENDED);
+      sendError(response, 401, { ...SESSION_ENDED, ...interruptionOf(job) });
     },
     chunk(bytes, next) {
       if (hasSessionEnded()) response.destroy();
@@ -51,7 +52,7 @@ export function forward(
     },
     failed() {
       if (response.headersSent) response.destroy();
-      else sendError(response, 503, { error: FAILED });
+      else sendError(response, 503, { error: FAILED, ...interruptionOf(job) });
     },
   });
   response.once("close", () => {

@@ -1,11 +1,10 @@
 import { type ComponentChildren, createContext } from "preact";
 import { useContext, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { SIGNED_OUT } from "../live.ts";
 import { Untrusted } from "../parts/text.tsx";
-import { RequestError } from "../request.ts";
 import { visible } from "../text.ts";
 import { type Completion, reportCompletion } from "./completion.tsx";
 import { useCanAdminister } from "./permitted.ts";
+import { SubmissionNotice, SubmitButton, useSubmission } from "./submission.tsx";
 
 const OnClose = createContext<() => void>(() => {});
 
@@ -66,28 +65,13 @@ export function ActionDialog(props: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const onClose = useContext(OnClose);
   const [typed, setTyped] = useState("");
-  const [isRunning, setIsRunning] = useState(false);
-  const [failure, setFailure] = useState("");
   useLayoutEffect(() => dialog.current?.showModal(), []);
-
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
-    // The button stays enabled meanwhile, because a disabled one would lose the focus.
-    if (isRunning) return;
-    setIsRunning(true);
-    setFailure("");
-    try {
-      const completion = await run(new FormData(event.currentTarget as HTMLFormElement));
-      dialog.current?.close();
-      reportCompletion(completion);
-    } catch (error) {
-      const status = error instanceof RequestError ? error.status : null;
-      if (status === 401) dispatchEvent(new Event(SIGNED_OUT));
-      const doubt = status === 0 || status === 504 ? " The action may still have taken effect." : "";
-      setFailure((error as Error).message + doubt);
-      setIsRunning(false);
-    }
-  };
+  const submission = useSubmission(async (form) => {
+    const completion = await run(form);
+    dialog.current?.close();
+    reportCompletion(completion);
+  }, "The action may have taken effect, or may still do so.");
+  const { isRunning } = submission;
 
   return (
     <dialog
@@ -99,7 +83,7 @@ export function ActionDialog(props: DialogProps) {
       // Closing would not stop the request, and would hide its failure.
       onCancel={(event) => isRunning && event.preventDefault()}
     >
-      <form class="writing" onSubmit={submit} autocomplete="off" spellcheck={false} autocapitalize="none">
+      <form class="writing" {...submission.form} autocomplete="off" spellcheck={false} autocapitalize="none">
         <h2 id={`${id}-title`}>
           {title} {subject !== undefined && <Untrusted text={subject} />}
         </h2>
@@ -113,23 +97,17 @@ export function ActionDialog(props: DialogProps) {
             <input value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
           </label>
         )}
-        {failure !== "" && (
-          <p class="form-error" role="alert">
-            {visible(failure)}
-          </p>
-        )}
+        <SubmissionNotice of={submission} />
         <div class="actions">
           <button type="button" disabled={isRunning} onClick={() => dialog.current?.close()}>
             {dismissLabel}
           </button>
-          <button
-            type="submit"
-            class={isDestructive ? "primary danger" : "primary"}
-            disabled={!isReady || (requiresSubject && typed !== subject)}
-            aria-disabled={isRunning ? true : undefined}
-          >
-            {isRunning ? "Working…" : confirmLabel}
-          </button>
+          <SubmitButton
+            of={submission}
+            label={confirmLabel}
+            isDestructive={isDestructive}
+            isReady={isReady && (!requiresSubject || typed === subject)}
+          />
         </div>
       </form>
     </dialog>

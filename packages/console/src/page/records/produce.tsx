@@ -2,21 +2,17 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Produced, ProduceRecord } from "../../api.ts";
 import { numberIn, pairsIn, textIn } from "../actions/form.ts";
 import { useCanProduce } from "../actions/permitted.ts";
+import { SubmissionNotice, SubmitButton, useSubmission } from "../actions/submission.tsx";
 import { linkTo } from "../address.ts";
 import { Untrusted } from "../parts/text.tsx";
-import { requestJson } from "../request.ts";
+import { RequestError, requestJson } from "../request.ts";
 
 interface Props {
   readonly topic: string;
   readonly partitionCount: number;
   readonly close: () => void;
+  /** Called if a record was written, or may have been. */
   readonly onWritten: () => void;
-}
-
-type Outcome = { readonly kind: "none" | "waiting" } | { readonly kind: "failed"; readonly message: string } | Written;
-interface Written {
-  readonly kind: "written";
-  readonly at: Produced;
 }
 
 export function ProduceButton({ onClick }: { onClick: () => void }) {
@@ -31,26 +27,25 @@ export function ProduceButton({ onClick }: { onClick: () => void }) {
 /** Produces one record. Stays open and keeps its input for the next one. */
 export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const [outcome, setOutcome] = useState<Outcome>({ kind: "none" });
+  const [written, setWritten] = useState<Produced>();
   const [isDeletion, setIsDeletion] = useState(false);
   useEffect(() => dialog.current?.showModal(), []);
 
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
-    setOutcome({ kind: "waiting" });
+  const submission = useSubmission(async (form) => {
+    setWritten(undefined);
+    const request = { method: "POST", body: recordIn(form) } as const;
     try {
-      const body = recordIn(new FormData(event.currentTarget as HTMLFormElement));
-      const at = await requestJson<Produced>(`topics/${encodeURIComponent(topic)}/records`, { method: "POST", body });
-      setOutcome({ kind: "written", at });
+      setWritten(await requestJson<Produced>(`topics/${encodeURIComponent(topic)}/records`, request));
       onWritten();
     } catch (error) {
-      setOutcome({ kind: "failed", message: (error as Error).message });
+      if (error instanceof RequestError && error.isOutcomeUnknown) onWritten();
+      throw error;
     }
-  };
+  }, "The record may have been written.");
 
   return (
     <dialog ref={dialog} onClose={close} aria-labelledby="produce">
-      <form class="writing" onSubmit={submit}>
+      <form class="writing" {...submission.form}>
         <h2 id="produce">
           Produce to <Untrusted text={topic} />
         </h2>
@@ -81,17 +76,19 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
             <input name="partition" type="number" min={0} max={partitionCount - 1} placeholder="by key" />
           </label>
         )}
+        <SubmissionNotice of={submission} />
         <p class="outcome" role="status">
-          {outcome.kind === "failed" && <span class="form-error">{outcome.message}</span>}
-          {outcome.kind === "written" && (
+          {written !== undefined && (
             <>
               Produced to{" "}
-              <a
-                href={linkTo(["topics", topic], { record: `${outcome.at.partition}:${outcome.at.offset}` })}
-                onClick={close}
-              >
-                partition {outcome.at.partition}, offset {outcome.at.offset}
-              </a>
+              <a href={linkTo(["topics", topic], { record: `${written.partition}:${written.offset}` })} onClick={close}>
+                partition {written.partition}, offset {written.offset}
+              </a>{" "}
+              {submission.isSent && (
+                <button type="button" class="quiet" onClick={submission.repeat}>
+                  Send again
+                </button>
+              )}
             </>
           )}
         </p>
@@ -99,9 +96,7 @@ export function ProduceDialog({ topic, partitionCount, close, onWritten }: Props
           <button type="button" onClick={() => dialog.current?.close()}>
             Close
           </button>
-          <button type="submit" class="primary" disabled={outcome.kind === "waiting"}>
-            Produce
-          </button>
+          <SubmitButton of={submission} label="Produce" />
         </div>
       </form>
     </dialog>

@@ -10,6 +10,6 @@ test.each([
   [new RetryTimeout("late", { cause: new ClientError("NOT_NOW", "not the controller") }), true],
   [new ClientError("REFUSED", "the topic exists"), false],
 ])("after %s, a change may still take effect: %s", (error, isUnknown) => {
-  expect(failureOfChange(error, false)!.body.error.includes("may still take effect")).toBe(isUnknown);
-  expect(failureOf(error, false)!.body.error).not.toContain("may still take effect");
+  expect(failureOfChange(error, false)!.body.isOutcomeUnknown ?? false).toBe(isUnknown);
+  expect(failureOf(error, false)!.body).not.toHaveProperty("isOutcomeUnknown");
 });

@@ -58,8 +58,7 @@ export function failureOf(error: unknown, isAuthenticated: boolean): Failure | n
 export function failureOfChange(error: unknown, isAuthenticated: boolean): Failure | null {
   const failure = failureOf(error, isAuthenticated);
   if (failure === null || !isOutcomeUnknown(error)) return failure;
-  const warning = "The change may still take effect, also much later; check the result before you repeat it.";
-  return { ...failure, body: { ...failure.body, error: `${failure.body.error} ${warning}` } };
+  return { ...failure, body: { ...failure.body, isOutcomeUnknown: true } };
 }
 
 function isOutcomeUnknown(error: unknown): boolean {

@@ -7,6 +7,7 @@ import { failureOf, failureOfChange } from "../api/failure.ts";
 import { MinIsr } from "../api/min-isr.ts";
 import { dispatch } from "../api/routes.ts";
 import { Semaphore } from "../api/semaphore.ts";
+import { interruptionOf, isChange } from "./change.ts";
 import type { FromThread, Job, RegistryCaller, ToThread } from "./messages.ts";
 import { RequestScopedCluster } from "./request-scoped-cluster.ts";
 import { ViewerClusters } from "./viewer-clusters.ts";
@@ -79,7 +80,7 @@ class JobServer {
     } catch (error) {
       if (hasBegun) this.#post({ kind: "end", id, isComplete: false });
       else if (!signal.aborted) this.#fail(job, error);
-      else this.#respond(job, 401, { error: "You have signed out.", signIn: true });
+      else this.#respond(job, 401, { error: "You have signed out.", signIn: true, ...interruptionOf(job) });
     } finally {
       for (const cluster of own) cluster.close();
       this.#running.delete(id);
@@ -121,11 +122,10 @@ class JobServer {
   }
 
   #fail(job: Job, error: unknown): void {
-    const isChange = job.method !== "GET" && !job.url.startsWith("/session");
-    const failure = (isChange ? failureOfChange : failureOf)(error, job.viewer.credentials !== null);
+    const failure = (isChange(job) ? failureOfChange : failureOf)(error, job.viewer.credentials !== null);
     if (failure !== null) return this.#respond(job, failure.status, failure.body);
     this.#post({ kind: "fault", request: `${job.method} ${job.url.split("?")[0]}`, error: error as Error });
-    this.#respond(job, 500, { error: "Internal error. See the node's log for details." });
+    this.#respond(job, 500, { error: "Internal error. See the node's log for details.", ...interruptionOf(job) });
   }
 
   #respond({ id }: Job, status: number, body: unknown): void {
