@@ -3,6 +3,7 @@
  * a `Cluster` and add discovery, retries and error messages.
  */
 
+export { parseDuration } from "@chronik/diagnostics";
 export { AbortedTransactions, partitionOf } from "@chronik/kafka-protocol/internal";
 // ACLs, quotas, delegation tokens and users.
 export * from "./access/acl.ts";
@@ -173,7 +174,6 @@ export {
   OFFSET_SPECS,
   type OffsetSpec,
   offsetSpecProblem,
-  parseDuration,
   parseOffsetSpec,
 } from "./topics/offset-spec.ts";
 export { describeClamps, describeTime, findTargets, offsetsOf, rejectPastEnd } from "./topics/offset-targets.ts";

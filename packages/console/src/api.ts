@@ -219,6 +219,8 @@ export interface ConfigEntry {
   /** Null for sensitive settings. */
   readonly value: string | null;
   readonly source: "topic" | "dynamic" | "static" | "default";
+  /** For a topic's override, the node's setting that would apply without it, if there is one. */
+  readonly inherited?: NameValue;
   readonly documentation: string | null;
 }
 

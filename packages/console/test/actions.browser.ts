@@ -97,7 +97,7 @@ test("changes a topic's setting and removes the override", async () => {
   const change = async (page: Page) => {
     const dialog = await open(page, "Configure");
     await dialog.getByLabel("Value").fill("86400000");
-    await dialog.getByText("retention.ms changes from 604800000 to 86400000").waitFor();
+    await dialog.getByText("retention.ms changes from 7 days (604800000) to 24 h (86400000)").waitFor();
     return dialog;
   };
   await expectDenied(await change(await visit("bob", "#/topics/metrics")), "AlterConfigs on the topic");

@@ -1,5 +1,5 @@
+import { parseByteRate } from "@chronik/diagnostics";
 import { InvalidArgumentError, Option } from "commander";
-import { parseByteRate } from "../byte-rate.ts";
 import type { DocumentedCommand } from "../documented-command.ts";
 import { lazyAction } from "../load-client-commands.ts";
 import { addConfirmOptions, clientCommand, parseCount } from "../options.ts";

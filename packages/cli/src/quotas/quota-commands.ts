@@ -1,7 +1,6 @@
 import { ClientError, changeQuotas, listQuotas, type Quota, type QuotaEntity, quotaEntityName } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
-import { formatBytes } from "@chronik/diagnostics";
-import { parseByteRate } from "../byte-rate.ts";
+import { formatBytes, parseByteRate } from "@chronik/diagnostics";
 import type { ConfirmFlags } from "../confirm.ts";
 import { DRY_RUN, previewAndApply } from "../destructive-change.ts";
 import type { Output } from "../output.ts";

@@ -1,4 +1,5 @@
 import { nodeClock, parseTime } from "@chronik/common";
+import { parseDuration } from "@chronik/diagnostics";
 
 /** A log position as given on the command line. */
 export type OffsetSpec =
@@ -17,18 +18,6 @@ const WORDS: ReadonlyMap<string, OffsetSpec> = new Map([
   ["end", { kind: "end" }],
   ["latest", { kind: "end" }],
 ]);
-
-const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 } as const;
-const DURATION_PART = /(\d+(?:\.\d+)?)(ms|s|m|h|d|w)/gy;
-
-/** Returns the milliseconds of a duration such as `90s`, `1.5h` or `1d12h`, or null if the text is not one. */
-export function parseDuration(text: string): number | null {
-  const parts = [...text.matchAll(DURATION_PART)];
-  if (parts.length === 0 || parts.map(([part]) => part).join("") !== text) return null;
-  const each = parts.map(([, count, unit]) => Number(count) * UNIT_MS[unit as keyof typeof UNIT_MS]);
-  const total = Math.round(each.reduce((sum, ms) => sum + ms));
-  return Number.isSafeInteger(total) ? total : null;
-}
 
 /**
  * Returns null if the text is not one of {@link OFFSET_SPECS}. An age, also written `-1h`, is the time that long before

@@ -1,9 +1,14 @@
 import { expect, test } from "vitest";
-import { bytes, count, counted, fromNow, sum, time } from "./format.ts";
+import { bytes, count, counted, fromNow, plainInteger, sum, time } from "./format.ts";
 
 test("numbers keep all digits, even beyond JavaScript's precision", () => {
   expect(count("9223372036854775807")).toBe("9,223,372,036,854,775,807");
   expect(sum(["2", null, 3n])).toBe(5n);
+});
+
+test("an integer is accepted as it is shown, but not with a decimal separator", () => {
+  expect(["1,000", " 1000 ", "12,345,678"].map(plainInteger)).toEqual(["1000", "1000", "12345678"]);
+  for (const text of ["", "1,5", "0,500", "1.000", "-1", "1e3"]) expect(plainInteger(text)).toBeNull();
 });
 
 test("counts use singular and plural", () => {

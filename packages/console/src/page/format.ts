@@ -7,6 +7,11 @@ export function count(value: number | bigint | string): string {
   return integers.format(typeof value === "string" ? BigInt(value) : value);
 }
 
+/** Reverses {@link count}: returns the digits of `12,480` or `12480`, or null if the text is neither. */
+export function plainInteger(text: string): string | null {
+  return /^(\d+|[1-9]\d{0,2}(,\d{3})+)$/.test(text.trim()) ? text.trim().replaceAll(",", "") : null;
+}
+
 /** `counted(3, "topic")` returns `3 topics`. */
 export function counted(value: number, noun: string, plural = `${noun}s`): string {
   return `${count(value)} ${value === 1 ? noun : plural}`;

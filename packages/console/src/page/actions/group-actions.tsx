@@ -2,11 +2,13 @@ import { useEffect, useState } from "preact/hooks";
 import type { GroupDetails, NewOffsets, ResetPreview } from "../../api.ts";
 import { pathSegment } from "../address.ts";
 import { count, counted } from "../format.ts";
+import { FormError } from "../parts/form-error.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { asRequestError, requestJson } from "../request.ts";
 import { visible } from "../text.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { useJobLoss } from "./job-loss.tsx";
+import { inLocalTime, targetOf } from "./reset-target.ts";
 import { Select } from "./select.tsx";
 
 type Offsets = ResetPreview["offsets"];
@@ -50,6 +52,7 @@ function DeleteDialog({ group, path }: { group: GroupDetails; path: string }) {
   const terms = termsOf(group);
   const loss = useJobLoss(`${path}/delete-preview`);
   const remove = async () => {
+    await loss.recheck();
     await requestJson(path, { method: "DELETE" });
     return { message: `Deleted group ${groupId}.`, path: ["groups"] };
   };
@@ -78,8 +81,10 @@ function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
   const terms = termsOf(group);
   const [topic, setTopic] = useState("");
   const [position, setPosition] = useState("start");
-  const [given, setGiven] = useState("");
-  const preview = usePreview(path, topic, specOf(position, given), group);
+  // Undefined until the viewer has used the field.
+  const [given, setGiven] = useState<string>();
+  const { to, problem } = targetOf(position, given);
+  const preview = usePreview(path, topic, to, group);
   const topics = [...new Set(offsets.map((each) => each.topic))];
   // Commits exactly what the viewer has seen, even if the log has grown since.
   const run = async () => {
@@ -87,9 +92,10 @@ function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
     await requestJson(`${path}/offsets`, { method: "PATCH", body });
     return { message: `Reset ${counted(body.offsets.length, "offset")} of group ${groupId}.` };
   };
+  const onInput = (event: { currentTarget: HTMLInputElement }) => setGiven(event.currentTarget.value);
   const choose = (chosen: string) => {
     setPosition(chosen);
-    setGiven("");
+    setGiven(undefined);
   };
   return (
     <ActionDialog
@@ -112,36 +118,26 @@ function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
       </div>
       {position === "time" && (
         <label>
-          Local time
-          <input type="datetime-local" step={1} onInput={(event) => setGiven(event.currentTarget.value)} />
+          Local time ({Intl.DateTimeFormat().resolvedOptions().timeZone})
+          {/* An incomplete time causes no input event. */}
+          <input type="datetime-local" step={1} aria-invalid={problem !== null} onInput={onInput} onBlur={onInput} />
         </label>
       )}
       {position === "offset" && (
         <label>
           Offset
-          <input inputMode="numeric" onInput={(event) => setGiven(event.currentTarget.value.trim())} />
+          <input inputMode="numeric" aria-invalid={problem !== null} onInput={onInput} />
         </label>
       )}
-      {preview.failure !== undefined && (
-        <p class="form-error" role="alert">
-          {visible(preview.failure)}
-        </p>
-      )}
+      <FormError message={problem ?? (preview.failure && inLocalTime(preview.failure, to))} />
       {preview.notes?.map((sentence) => (
         <p key={sentence} role="status">
-          Note: {visible(sentence)}.
+          Note: {visible(inLocalTime(sentence, to))}.
         </p>
       ))}
       {preview.offsets !== undefined && <PreviewTable offsets={preview.offsets} head={terms.head} />}
     </ActionDialog>
   );
-}
-
-/** Returns the `to` parameter of the preview, or null while the input is incomplete. */
-function specOf(position: string, given: string): string | null {
-  if (position === "offset") return /^\d+$/.test(given) ? given : null;
-  if (position !== "time") return position;
-  return Number.isNaN(Date.parse(given)) ? null : new Date(given).toISOString();
 }
 
 interface Preview extends Partial<ResetPreview> {

@@ -1,15 +1,13 @@
-import { useState } from "preact/hooks";
-import type { ConfigChanges, NewTopic, TopicDetails } from "../../api.ts";
+import type { NameValue, NewTopic, TopicDetails } from "../../api.ts";
 import { counted } from "../format.ts";
-import { Untrusted } from "../parts/text.tsx";
+import { FormError } from "../parts/form-error.tsx";
 import { requestJson } from "../request.ts";
+import { expectedInput, parseSetting } from "../setting-units.ts";
+import { ConfigureDialog } from "./configure-dialog.tsx";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { numberIn, pairsIn, textIn } from "./form.ts";
 import { useJobLoss } from "./job-loss.tsx";
-import { Select } from "./select.tsx";
-
-/** Settings whose new value can make the broker delete existing records. */
-const DELETING_SETTINGS = /^(retention\.|cleanup\.policy$)/;
+import { usePresentTopic } from "./present-topic.ts";
 
 export function CreateTopic() {
   const run = async (form: FormData) => {
@@ -17,7 +15,7 @@ export function CreateTopic() {
       name: textIn(form, "name").trim(),
       partitions: numberIn(form, "partitions"),
       replicationFactor: numberIn(form, "replicationFactor"),
-      configs: pairsIn(form, "configs", "Settings"),
+      configs: pairsIn(form, "configs", "Settings").map(withoutUnits),
     };
     await requestJson("topics", { method: "POST", body });
     return { message: `Created topic ${body.name}.`, path: ["topics", body.name] };
@@ -46,159 +44,109 @@ export function CreateTopic() {
         </div>
         <label>
           Settings <span class="muted">optional; one name=value per line</span>
-          <textarea name="configs" rows={3} placeholder="retention.ms=86400000" />
+          <textarea name="configs" rows={3} placeholder="retention.ms=7 days" />
         </label>
       </ActionDialog>
     </Action>
   );
 }
 
+function withoutUnits({ name, value: text }: NameValue): NameValue {
+  const value = parseSetting(name, text);
+  if (value === null) throw new Error(`The value of ${name} must be ${expectedInput(name)}.`);
+  return { name, value };
+}
+
 export function TopicActions({ topic }: { topic: TopicDetails }) {
-  const path = `topics/${encodeURIComponent(topic.name)}`;
-  const configs = topic.configs.filter(({ name }) => !topic.mirror?.copiedConfigs.includes(name));
+  const names = topic.configs.map(({ name }) => name).filter((name) => !topic.mirror?.copiedConfigs.includes(name));
   return (
     <div class="actions">
-      {configs.length > 0 && (
+      {names.length > 0 && (
         <Action label="Configure">
-          <ConfigureDialog topic={{ ...topic, configs }} path={path} />
+          <ConfigureDialog topic={topic} names={names} />
         </Action>
       )}
       {topic.mirror === undefined && (
         <Action label="Empty">
-          <EmptyDialog topic={topic} path={path} />
+          <EmptyDialog topic={topic} />
         </Action>
       )}
       <Action label="Delete">
-        <DeleteDialog topic={topic} path={path} />
+        <DeleteDialog topic={topic} />
       </Action>
     </div>
   );
 }
 
-function EmptyDialog({ topic: { name, topicId, partitionCount }, path }: { topic: TopicDetails; path: string }) {
-  // The topic that was shown when the dialog opened, even if another one takes its name.
-  const [query] = useState({ topicId });
-  const loss = useJobLoss(`${path}/empty-preview`);
+/** Reads what emptying or deleting a topic would destroy. */
+function useDestruction(topic: TopicDetails, preview: "empty-preview" | "delete-preview") {
+  const { value, failure, recheck, path, query } = usePresentTopic(topic);
+  const loss = useJobLoss(`${path}/${preview}`);
+  return {
+    path,
+    query,
+    partitions: counted((value ?? topic).partitionCount, "partition"),
+    isKnown: value !== undefined && loss.isKnown,
+    notice: failure === undefined ? loss.notice : <FormError message={failure} />,
+    recheck: () =>
+      Promise.all([
+        recheck((shown, now) => (shown.partitionCount === now.partitionCount ? null : "The partitions have changed.")),
+        loss.recheck(),
+      ]),
+  };
+}
+
+function EmptyDialog({ topic }: { topic: TopicDetails }) {
+  const { path, query, partitions, isKnown, notice, recheck } = useDestruction(topic, "empty-preview");
   const run = async () => {
+    await recheck();
     await requestJson(`${path}/records`, { method: "DELETE", query });
-    return { message: `Emptied topic ${name}.` };
+    return { message: `Emptied topic ${topic.name}.` };
   };
   return (
     <ActionDialog
       title="Empty topic"
-      subject={name}
+      subject={topic.name}
       consequence={
-        `This permanently deletes all records in ${counted(partitionCount, "partition")}, including those that ` +
+        `This permanently deletes all records in ${partitions}, including those that ` +
         "consumers have not read. The topic and its settings remain, and new records continue at the current offsets."
       }
       confirmLabel="Delete all records"
       isDestructive
       requiresSubject
-      isReady={loss.isKnown}
+      isReady={isKnown}
       run={run}
     >
-      {loss.notice}
+      {notice}
     </ActionDialog>
   );
 }
 
-function DeleteDialog({
-  topic: { name, topicId, partitionCount, mirror },
-  path,
-}: {
-  topic: TopicDetails;
-  path: string;
-}) {
-  const [query] = useState({ topicId });
-  const loss = useJobLoss(`${path}/delete-preview`);
+function DeleteDialog({ topic }: { topic: TopicDetails }) {
+  const { path, query, partitions, isKnown, notice, recheck } = useDestruction(topic, "delete-preview");
   const run = async () => {
+    await recheck();
     await requestJson(path, { method: "DELETE", query });
-    return { message: `Deleted topic ${name}.`, path: ["topics"] };
+    return { message: `Deleted topic ${topic.name}.`, path: ["topics"] };
   };
   return (
     <ActionDialog
       title="Delete topic"
-      subject={name}
+      subject={topic.name}
       consequence={
-        `This permanently deletes the topic with its ${counted(partitionCount, "partition")}, all of its records, its ` +
+        `This permanently deletes the topic with its ${partitions}, all of its records, its ` +
         "settings and the offsets that groups have committed for it. " +
-        (mirror
+        (topic.mirror
           ? "If the source has it, a running mirror copies it again."
           : "A running client may create it again automatically.")
       }
       confirmLabel="Delete topic"
       isDestructive
       requiresSubject
-      isReady={loss.isKnown}
+      isReady={isKnown}
       run={run}
     >
-      {loss.notice}
+      {notice}
     </ActionDialog>
   );
-}
-
-function ConfigureDialog({ topic: { name: topic, topicId, configs }, path }: { topic: TopicDetails; path: string }) {
-  const [query] = useState({ topicId });
-  const [name, setName] = useState((configs.find((each) => each.name === "retention.ms") ?? configs[0]!).name);
-  const entry = configs.find((each) => each.name === name)!;
-  // Undefined until the viewer edits it. Null removes the override.
-  const [edited, setEdited] = useState<string | null | undefined>(undefined);
-  const current = entry.value ?? "";
-  const run = async () => {
-    const body: ConfigChanges = { changes: [{ name, value: edited ?? null }] };
-    await requestJson(`${path}/configs`, { method: "PATCH", query, body });
-    return { message: `Changed ${name} of topic ${topic}.` };
-  };
-  const choose = (chosen: string) => {
-    setName(chosen);
-    setEdited(undefined);
-  };
-  const canDelete = DELETING_SETTINGS.test(name);
-  return (
-    <ActionDialog
-      title="Configure topic"
-      subject={topic}
-      consequence={
-        <>
-          {edited !== undefined && (
-            <>
-              {name} changes from <Value text={current} /> to{" "}
-              {edited === null ? "the cluster's default" : <Value text={edited} />}.{" "}
-            </>
-          )}
-          The change applies to all partitions immediately.
-          {canDelete && " Records that the new value does not retain are deleted permanently."}
-        </>
-      }
-      confirmLabel="Change setting"
-      isDestructive={canDelete}
-      isReady={edited !== undefined}
-      run={run}
-    >
-      <Select label="Setting" value={name} options={configs.map((each) => [each.name, each.name])} onChange={choose} />
-      {entry.documentation !== null && <p class="muted">{entry.documentation}</p>}
-      <label>
-        Value
-        <input
-          value={edited ?? current}
-          disabled={edited === null}
-          onInput={(event) => setEdited(event.currentTarget.value)}
-        />
-      </label>
-      {entry.source === "topic" && (
-        <label class="choice">
-          <input
-            type="checkbox"
-            checked={edited === null}
-            onChange={(event) => setEdited(event.currentTarget.checked ? null : undefined)}
-          />
-          Remove the override and use the cluster's default
-        </label>
-      )}
-    </ActionDialog>
-  );
-}
-
-function Value({ text }: { text: string }) {
-  return <strong>{text === "" ? "an empty value" : <Untrusted text={text} />}</strong>;
 }

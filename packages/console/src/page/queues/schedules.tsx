@@ -5,13 +5,18 @@ import { useLive } from "../live.ts";
 import { Loaded } from "../parts/notice.tsx";
 import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
+import { describeDuration } from "../setting-units.ts";
 
 const SCHEDULE_COLUMNS: readonly Column<ScheduleList["schedules"][number]>[] = [
   { head: "Schedule", cell: ({ id }) => <Untrusted text={id} /> },
   {
     head: "Repeats",
     cell: ({ cron, timezone, everyMs }) =>
-      cron === null ? `every ${count(everyMs!)} ms` : <Untrusted text={`${cron} (${timezone})`} />,
+      cron === null ? (
+        <span title={`${count(everyMs!)} ms`}>every {describeDuration(everyMs!)}</span>
+      ) : (
+        <Untrusted text={`${cron} (${timezone})`} />
+      ),
   },
   // The browser's zone may differ from the zone of the schedule beside it.
   { head: "Next job", cell: ({ nextAtMs }) => `${time(nextAtMs)} ${localZoneAt(nextAtMs)}`, isExtra: true },

@@ -1,3 +1,4 @@
+import { formatDuration } from "@chronik/diagnostics";
 import type { Health, Overview } from "../../api.ts";
 import { counted } from "../format.ts";
 
@@ -113,5 +114,5 @@ export function nodesOf(ids: readonly number[]): string {
 
 export function backupText({ ageMs }: NonNullable<Health["backup"]>): string {
   if (ageMs === null) return "The backup has no recent complete restore point.";
-  return `The backup is at most ${Math.ceil(ageMs / 1000)} s behind.`;
+  return `The backup is at most ${formatDuration(Math.ceil(ageMs / 1000) * 1000)} behind.`;
 }

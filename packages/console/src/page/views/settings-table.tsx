@@ -4,7 +4,8 @@ import { counted } from "../format.ts";
 import { replaceAddress } from "../navigation.ts";
 import { Empty } from "../parts/notice.tsx";
 import { Search } from "../parts/search.tsx";
-import { Untrusted } from "../parts/text.tsx";
+import { SettingValue } from "../parts/setting-value.tsx";
+import { inUnits } from "../setting-units.ts";
 
 const SOURCES: Record<ConfigEntry["source"], string> = {
   topic: "topic override",
@@ -24,8 +25,8 @@ interface Props {
 export function Settings({ entries, query, path }: Props) {
   const { search = "" } = query;
   const wanted = search.toLowerCase();
-  const found = entries.filter(
-    ({ name, value }) => name.toLowerCase().includes(wanted) || value?.toLowerCase().includes(wanted),
+  const found = entries.filter(({ name, value }) =>
+    [name, value, value && inUnits(name, value)].some((text) => text?.toLowerCase().includes(wanted)),
   );
   const set = found.filter((entry) => entry.source !== "default");
   const defaults = found.filter((entry) => entry.source === "default");
@@ -66,12 +67,12 @@ function Group({ title, entries }: { title: string; entries: readonly ConfigEntr
   );
 }
 
-function Value({ of: { value } }: { of: ConfigEntry }) {
+function Value({ of: { name, value } }: { of: ConfigEntry }) {
   if (value === null) return <span class="muted">sensitive</span>;
   if (value === "") return <span class="muted">empty</span>;
   return (
     <code>
-      <Untrusted text={value} />
+      <SettingValue name={name} value={value} />
     </code>
   );
 }

@@ -30,7 +30,7 @@ export function SettingsView({ node, query }: { node: string | undefined; query:
 }
 
 function NodeSettings({ id, query }: { id: string; query: Query }) {
-  const settings = useLive<readonly ConfigEntry[]>(`configs/broker/${encodeURIComponent(id)}`);
+  const settings = useLive<readonly ConfigEntry[]>(`configs/broker/${encodeURIComponent(id)}`, 10_000);
   return (
     <Loaded of={settings}>{(entries) => <Settings entries={entries} query={query} path={["settings", id]} />}</Loaded>
   );

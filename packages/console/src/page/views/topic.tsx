@@ -22,7 +22,7 @@ export function TopicView({ name, part, query }: { name: string; part: string | 
   const from = part === "partitions" ? pageOffsetIn(query.from) : 0;
   const limit = part === "partitions" ? PARTITIONS_PAGE : 1;
   const path = `topics/${encodeURIComponent(name)}?offset=${from}&limit=${limit}`;
-  const topic = useLive<TopicDetails>(path, part === "partitions" ? 3000 : null);
+  const topic = useLive<TopicDetails>(path, part === undefined ? null : 3000);
   const partitionCount = topic.data?.partitionCount;
   return (
     <>

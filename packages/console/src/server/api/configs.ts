@@ -27,18 +27,24 @@ export function readTopicConfigs(cluster: Cluster, name: string): Promise<Config
 
 async function readConfigs(cluster: Cluster, target: Destination, type: number, name: string): Promise<ConfigEntry[]> {
   const resources = [{ resourceType: type, resourceName: name, configurationKeys: null }];
-  const body = { resources, includeSynonyms: false, includeDocumentation: true };
+  const body = { resources, includeSynonyms: type === TOPIC, includeDocumentation: true };
   const found = (await cluster.request(target, describeConfigs, body)).results[0]!;
   if (found.errorCode !== errorCodes.NONE) {
     const what = `${type === TOPIC ? "topic" : "node"} ${name}`;
     throw cluster.responseError(describeConfigs, what, found.errorCode, found.errorMessage);
   }
   return found.configs
-    .map(({ name: config, value, isSensitive, configSource, documentation }) => ({
-      name: config,
-      value: isSensitive ? null : value,
-      source: SOURCES[configSource] ?? "default",
-      documentation: documentation || null,
-    }))
+    .map(({ name: config, value, isSensitive, configSource, documentation, synonyms }): ConfigEntry => {
+      const source = SOURCES[configSource] ?? "default";
+      // The first synonym is the override itself.
+      const next = source === "topic" ? synonyms[1] : undefined;
+      return {
+        name: config,
+        value: isSensitive ? null : value,
+        source,
+        ...(typeof next?.value === "string" && { inherited: { name: next.name, value: next.value } }),
+        documentation: documentation || null,
+      };
+    })
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
