@@ -71,6 +71,18 @@ export const FINDING_DEFINITIONS = {
     meaning: "A transaction is open in a partition, and no coordinator may end it.",
     remedy: "[Find its outcome, and abort it](../operations/transactions.md#transactions-after-an-unclean-election).",
   },
+  fullDisk: {
+    group: "disks",
+    severity: "problem",
+    meaning: "A node rejects records for lack of space, or has less than 64 MiB and at most 5% free.",
+    remedy: "[Free some space](../operations/full-disk.md).",
+  },
+  failedDirectory: {
+    group: "disks",
+    severity: "problem",
+    meaning: "A node cannot read its data directory.",
+    remedy: "Check the node's log and its disk.",
+  },
   lowJournalDisk: {
     group: "disks",
     severity: "note",

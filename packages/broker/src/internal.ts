@@ -11,7 +11,7 @@ export type {
 export { AWAIT_REPLICAS, EXPECTED_SIZE } from "./config/cluster-size-config.ts";
 export { type ConfigDefinition, splitList } from "./config/config-definition.ts";
 export { type DescribedConfig, describeNodeConfigs } from "./config/describe-configs.ts";
-export { nodeTopicDefaults } from "./config/effective-topic-config.ts";
+export { effectiveTopicConfig, nodeTopicDefaults } from "./config/effective-topic-config.ts";
 export { foreignNodeConfig } from "./config/foreign-node-configs.ts";
 export { GROUP_CONFIGS, isGroupConfigName } from "./config/group-configs.ts";
 export { whyValueIgnored } from "./config/ignored-values.ts";

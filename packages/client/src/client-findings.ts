@@ -12,23 +12,62 @@ export interface HealthFinding {
 
 /** Each is a `FindingDefinition` of the broker, which the generator of docs/reference/health.md checks. */
 export const CLIENT_FINDING_DEFINITIONS = {
-  fullDisk: {
-    group: "disks",
+  nodeDown: {
+    group: "nodes",
     severity: "problem",
-    meaning: "A node has less than 64 MiB and at most 5% free.",
-    remedy: "[Free some space](../operations/full-disk.md).",
+    meaning:
+      "A node has stopped or is cut off. The finding names the topics that it leaves offline or under-replicated.",
+    remedy:
+      "Start or reconnect the node, [replace its disk](../operations/lost-disk.md), or " +
+      "[remove it](../operations/remove-a-node.md).",
+  },
+  silentNode: {
+    group: "nodes",
+    severity: "problem",
+    meaning: "The cluster considers a node up, but it does not respond to `chronik status`.",
+    remedy: "Start the node, or check its load and its advertised address.",
+  },
+  joiningNode: {
+    group: "nodes",
+    severity: "problem",
+    meaning: "A member of the metadata quorum has not registered yet.",
+    remedy: "Wait, or read its log.",
+  },
+  noController: {
+    group: "nodes",
+    severity: "problem",
+    meaning: "No node that responds knows a controller.",
+    remedy: "Start or reconnect a majority of the voters.",
+  },
+  noLeader: {
+    group: "replication",
+    severity: "problem",
+    meaning: "A partition is offline although the nodes of its replicas are up.",
+    remedy: "Resolve the findings about its replicas, such as `failedReplica` or `lostReplica`.",
+  },
+  nodeBehind: {
+    group: "replication",
+    severity: "problem",
+    meaning: "A node is up, but some of its replicas are not in sync.",
+    remedy: "Wait while it catches up. Otherwise check its disk and its network.",
+  },
+  unreachableCluster: {
+    group: "unchecked",
+    severity: "problem",
+    meaning: "No node responds to `chronik status --wait` or `--watch`.",
+    remedy: "Start the nodes, or correct the bootstrap servers.",
+  },
+  outdatedMetadata: {
+    group: "unchecked",
+    severity: "problem",
+    meaning: "The queried node is fenced or has lost contact with the controller.",
+    remedy: "Query another node, and check the network between the nodes.",
   },
   lowDisk: {
     group: "disks",
     severity: "note",
     meaning: "A disk is filling up.",
     remedy: "[Add space](../operations/full-disk.md).",
-  },
-  failedDirectory: {
-    group: "disks",
-    severity: "problem",
-    meaning: "A node cannot read its data directory.",
-    remedy: "Check the node's log and its disk.",
   },
   hiddenTopics: {
     group: "unchecked",

@@ -2,7 +2,7 @@
 import { shellWord } from "@chronik/common";
 import type { DescribeLogDirsResponse, ResponseOf } from "@chronik/kafka-protocol";
 import type { describeHealth } from "@chronik/kafka-protocol/internal";
-import { clientFinding, type HealthFinding } from "./client-findings.ts";
+import type { HealthFinding } from "./client-findings.ts";
 import { withCheckedCancellation } from "./reassignments/replica-findings.ts";
 
 /** One node's report. */
@@ -17,6 +17,8 @@ export interface DiskUsage {
 /** With less free space than both of these, a node rejects writes or is about to. */
 const NEEDED_BYTES = 64 * 1024 * 1024;
 const NEEDED_PERCENT = 5;
+/** The kinds of findings that another finding may explain. */
+const SYMPTOMS: readonly string[] = ["noLeader", "nodeBehind"];
 
 /** Returns the report of the node with the most current metadata. */
 export function newestReport(reports: readonly HealthReport[]): HealthReport | undefined {
@@ -35,9 +37,17 @@ export function findingsOf(reports: readonly HealthReport[], connectionArgs: rea
     // The caller sees the partitions of the topics that it may describe in their metadata.
     .filter(({ kind, topic }) => kind !== "outOfSync" || topic === null)
     .map((finding) => formatFinding(withCheckedCancellation(finding, current), connectionArgs));
-  // The findings about hidden topics are identical.
-  const distinct = new Map(mergeNodes(findings).map((finding) => [`${finding.isProblem} ${finding.message}`, finding]));
-  return [...distinct.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem));
+  return rankFindings(mergeNodes(findings));
+}
+
+/**
+ * Puts problems first, and causes before their symptoms. Of the findings that have the same message, as those about
+ * hidden topics do, it keeps the last.
+ */
+export function rankFindings(findings: readonly HealthFinding[]): HealthFinding[] {
+  const distinct = new Map(findings.map((finding) => [`${finding.isProblem} ${finding.message}`, finding]));
+  const rankOf = ({ kind, isProblem }: HealthFinding) => (isProblem ? Number(SYMPTOMS.includes(kind)) : 2);
+  return [...distinct.values()].sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Merges the notes that differ only in their node, as those about a setting that all nodes have. */
@@ -66,18 +76,18 @@ export function diskOf(logDirs: DescribeLogDirsResponse["results"]): DiskUsage |
   return { totalBytes, freeBytes, isFull: freeBytes < NEEDED_BYTES && 100 * freeBytes <= NEEDED_PERCENT * totalBytes };
 }
 
-/** Describes a node whose disk {@link diskOf} reports as full. */
+/** Describes a node whose disk {@link diskOf} reports as full. A Chronik node reports that once a write fails. */
 export function fullDisk(nodeId: number): HealthFinding {
   const message = `the disk of node ${nodeId} is full`;
   const needed = `${NEEDED_BYTES / 2 ** 20} MiB free, or ${NEEDED_PERCENT}% of a small disk`;
   const advice = `free disk space or enlarge the disk; a node needs at least ${needed}`;
-  return clientFinding("fullDisk", { message, advice });
+  return { kind: "fullDisk", isProblem: true, message, advice, commands: [] };
 }
 
-/** Describes a node whose DescribeLogDirs response has an error for a directory. */
+/** Describes a node whose DescribeLogDirs response has an error for a directory, as Chronik nodes do themselves. */
 export function failedDirectory(nodeId: number): HealthFinding {
   const message = `node ${nodeId} cannot read a data directory`;
-  return clientFinding("failedDirectory", { message, advice: "check its log and its disk" });
+  return { kind: "failedDirectory", isProblem: true, message, advice: "check its log and its disk", commands: [] };
 }
 
 export function formatFinding(

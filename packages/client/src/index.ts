@@ -11,6 +11,8 @@ export { addAcls, listAcls, removeAcls } from "./access/acls.ts";
 export * from "./access/quotas.ts";
 export * from "./access/tokens.ts";
 export * from "./access/users.ts";
+// Nodes that are down, and partitions that are not in sync.
+export * from "./availability-findings.ts";
 // Connections, errors and retries.
 export { ClientError } from "./client-error.ts";
 export { CLIENT_FINDING_DEFINITIONS, clientFinding, type HealthFinding } from "./client-findings.ts";
@@ -75,6 +77,7 @@ export {
   fullDisk,
   type HealthReport,
   newestReport,
+  rankFindings,
 } from "./health.ts";
 export { isDiskLow } from "./low-disk.ts";
 // Mirrors.

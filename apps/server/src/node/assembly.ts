@@ -31,6 +31,7 @@ import { disposeAll } from "./dispose-all.ts";
 import { withAdminToken, withClusterSecret } from "./generated-secrets.ts";
 import { withInheritedAcls } from "./inherited-acls.ts";
 import { type Machine, realMachine } from "./machine.ts";
+import { nodeFindings } from "./node-findings.ts";
 import { placeOf } from "./node-place.ts";
 import { Observers } from "./observers.ts";
 import { networkThreadsWithin, type OpenFiles, shareOpenFiles } from "./open-files.ts";
@@ -372,7 +373,7 @@ export class Assembly {
       return { nodeId: node, address: formatAddress({ host, port }), reachable, error: error?.message ?? null };
     });
     const clusterId = this.#directory?.clusterId ?? null;
-    return { nodeId, clusterId, dataDir, ...this.#broker?.status(), peers };
+    return { nodeId, clusterId, dataDir, findings: nodeFindings(this.#broker), ...this.#broker?.status(), peers };
   }
 }
 

@@ -5,10 +5,11 @@ import { cancelMoves, demoteMember, listMembers, promoteMember, showStatus } fro
 import type { ClusterStatus, NodeStatus } from "@chronik/cli/testing";
 import {
   type ClusterFlags,
+  checkController,
+  checkNode,
   Interruption,
   markControllers,
   membersOf,
-  problemsOf,
   type Quorum,
   readLogDirs,
   type StatusFlags,
@@ -103,7 +104,10 @@ describe("chronik status", () => {
     expect(without).toMatchObject({
       code: 1,
       healthy: false,
-      problems: expect.arrayContaining(["node 3 is down", "1 partition below min.insync.replicas: strict-0"]),
+      problems: [
+        expect.stringMatching(/^node 3 is down: 1 partition below min.insync.replicas \(strict\), \d+ .* \(orders, /),
+      ],
+      findings: [{ kind: "nodeDown", advice: expect.stringMatching(/^start node 3 /) }],
       quorum: { voters: [1, 2, 3], toleratedFailures: 0 },
       partitions: { offline: [], belowMinInSync: ["strict-0"] },
     });
@@ -114,7 +118,7 @@ describe("chronik status", () => {
     const waiting = status({ wait: 60 });
     await third!.start();
     expect(await waiting).toMatchObject({ code: 0, healthy: true });
-    expect(stderr.mock.calls[0]).toEqual(["chronik: waiting: node 3 is down\n"]);
+    expect(stderr.mock.calls[0]).toEqual([expect.stringMatching(/^chronik: waiting: node 3 is down: /)]);
   });
 
   /** Changes the responses that `chronik status` receives, until the test ends. */
@@ -247,17 +251,17 @@ describe("cluster problems", () => {
   const baseline = { metadataLeader: 1, nodes: [node], partitions, quorum: null, findings: [], features: null };
 
   it.each([
-    [{ metadataLeader: null }, "there is no controller: is a majority of the voters up?"],
-    [{ nodes: [{ ...node, state: "silent" as const }] }, "node 1 is not responding at a:1"],
+    [checkController(null, true), "there is no controller"],
+    [checkController(1, true), "the metadata of the queried node may be outdated"],
+    [checkNode({ ...node, state: "silent" }), "node 1 is not responding at a:1"],
     [
-      { nodes: [{ ...node, state: "joining" as const, behind: 7 }] },
+      checkNode({ ...node, state: "joining", behind: 7 }),
       "node 1 is joining and is 7 entries behind in the metadata log",
     ],
-    [{ nodes: [{ ...node, disk: { ...node.disk!, isFull: true } }] }, "the disk of node 1 is full"],
-    [{ partitions: { ...partitions, offline: ["a-0", "a-1"] } }, "2 partitions offline: a-0, a-1"],
-  ])("%j", (wrong, problem) => {
-    expect(problemsOf(baseline)).toEqual([]);
-    expect(problemsOf({ ...baseline, ...wrong })).toEqual([problem]);
+    [checkNode({ ...node, disk: { ...node.disk!, isFull: true } }), "the disk of node 1 is full"],
+  ])("have a cause and advice: %#", (findings, message) => {
+    expect([...checkController(1, false), ...checkNode(node)]).toEqual([]);
+    expect(findings).toMatchObject([{ isProblem: true, message, advice: expect.stringMatching(/\w/) }]);
   });
 
   it("a disk is full if the next journal file does not fit", async () => {

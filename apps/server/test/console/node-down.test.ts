@@ -60,6 +60,16 @@ test("lists an offline node and its unavailable partitions, and still reads the 
   expect((await browser.send("POST", "/api/topics/alone/records", { key: null, value: "x" })).status).toBe(200);
 });
 
+test("names the node that is down and its topics, and advises to start it", async () => {
+  const { findings } = (await browser.get("/api/health")).body;
+  expect(findings[0]).toMatchObject({
+    kind: "nodeDown",
+    message: expect.stringMatching(/^node 3 is down: 1 partition offline \(alone\), .*under-replicated \(orders/),
+    advice: expect.stringMatching(/^start node 3 /),
+  });
+  expect(JSON.stringify(findings)).not.toContain("--replication-factor");
+});
+
 test("following reports an offline partition", async () => {
   const { body } = await browser.fetch("/api/topics/alone/follow?all=1");
   let text = "";

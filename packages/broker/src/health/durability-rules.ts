@@ -6,6 +6,7 @@ import {
   electionConfigs,
   type MetadataImage,
   mayHaveCopiedDefaults,
+  NO_LEADER,
   neededInSync,
   REPLICATION_FACTOR_STANDARD,
   SHARE_STATE_TOPIC,
@@ -49,6 +50,8 @@ export function checkSingleCopy(
 ): Finding | null {
   if (machines < 2) return null;
   const { name, partitions } = topic;
+  // Replicas cannot be added without a leader to copy from, and the advice would distract from restoring the node.
+  if (partitions.some(({ leader }) => leader === NO_LEADER)) return null;
   const single = partitions.find(({ replicas, replicasWanted = 1 }) => replicas.length === 1 && replicasWanted === 1);
   if (single === undefined) return null;
   const minimum = ownTopicConfig(MIN_ISR, electionConfigs(image, topic)) ?? configured.topicDefaults.minInsyncReplicas;

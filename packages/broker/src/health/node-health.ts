@@ -11,6 +11,7 @@ import type { Finding } from "../finding.ts";
 import type { ImageDelta, TopicImage } from "../metadata/index.ts";
 import type { Partition, StorageFinding } from "../partitions/index.ts";
 import type { Clock } from "../ports.ts";
+import { checkDisk, type DiskState } from "./disk-rules.ts";
 import { checkLinks } from "./link-rules.ts";
 import { describeLosses, FURTHER_LOSSES, hasUnacknowledgedLoss } from "./loss-rules.ts";
 import { checkMoves, MoveWatch, type MoveWatchOptions } from "./move-watch.ts";
@@ -58,6 +59,8 @@ export interface NodeHealthOptions extends LocalNode, MoveWatchOptions {
   readonly awaitsDiskSpace: (partition: Partition) => boolean;
   /** Whether the journal has its own device, which is low on space. Default: false. */
   readonly isJournalDiskLow?: () => boolean;
+  /** Default: a healthy disk. */
+  readonly diskState?: DiskState;
   readonly corruption: () => readonly StorageFinding[];
   /** Default: none. */
   readonly dropNotes?: () => readonly DropNote[];
@@ -114,6 +117,7 @@ export class NodeHealth {
     else if (options.linkDownMs !== undefined) yield* checkLinks(options.self, image, options.linkDownMs);
     yield* checkOtherCluster(options.self, options.nodesOfOtherCluster?.() ?? [], image);
     for (const finding of options.corruption()) yield describeCorruption(finding, options);
+    if (options.diskState !== undefined) yield* checkDisk(options.self, options.diskState);
     if (options.isJournalDiskLow?.()) yield describeLowJournalDisk(options);
     if (options.dropNotes !== undefined) yield* checkDrops(options.self, options.dropNotes);
     yield* checkLostMarkers(options.self, options.lostMarkers);

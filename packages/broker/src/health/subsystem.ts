@@ -20,6 +20,7 @@ interface HealthInputs {
   readonly backup: BackupService | null;
   /** Null if backup is on. */
   readonly tierReader: TierReader | null;
+  readonly isDiskFull: () => boolean;
   readonly running: Pick<RunningSubsystems, "findings">;
 }
 
@@ -53,6 +54,7 @@ export function healthSubsystem({ ports, options, config }: NodeContext, inputs:
     lostMarkers: () => readLostMarkers(ports.disk, options.dataDir),
     awaitsDiskSpace: (partition) => replicas.awaitsDiskSpace(partition),
     isJournalDiskLow: () => journalSpace.isLow,
+    diskState: { isFull: inputs.isDiskFull, readVolume: () => ports.disk.volume?.(options.dataDir) },
     backup,
     abandonedPoint: () => tierReader?.lastPoint() ?? null,
     subsystemFindings: () => running.findings(),

@@ -151,7 +151,8 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const users = configuredUsersSubsystem(node, metadata);
   const stalledDisks = stalledDiskSubsystem(node, { log, quorum, diskMonitor });
   const remote = { backup: backup.service, tierReader: backup.tierReader };
-  const health = healthSubsystem(node, { partitions, maintenance, ...remote, running });
+  const isDiskFull = () => storage.wal.diskFull;
+  const health = healthSubsystem(node, { partitions, maintenance, ...remote, running, isDiskFull });
   const producing = produceSubsystem(services, { coordinators, schedules: schedule.scheduler });
   partitions.connect({ repairs: scrubber, tier: backup.tier });
   transactions.connect(groups.coordinator);

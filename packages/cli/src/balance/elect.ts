@@ -1,11 +1,10 @@
-import { electPartitionLeaders, keyOf } from "@chronik/client";
+import { electPartitionLeaders, keyOf, replicatedPartitions } from "@chronik/client";
 import { counted } from "@chronik/common";
 import { noteOfflineDeletedTopics } from "../backup/waiting-topics.ts";
 import { type ConfirmFlags, confirm } from "../confirm.ts";
 import { Failures } from "../failures.ts";
 import { note } from "../note.ts";
 import { type Output, printOutcome } from "../output.ts";
-import { partitionsOf } from "../status/replicas.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 import { selectPartitions } from "./selection.ts";
 
@@ -23,7 +22,7 @@ export function electLeadersCommand(
   return withAdminCluster(flags, async (cluster) => {
     const hasDeleted = flags.unclean && (await noteOfflineDeletedTopics(cluster, topic === undefined ? [] : [topic]));
     const isSelected = await selectPartitions(cluster, topic, numbers);
-    const due = partitionsOf(await cluster.describe(topic === undefined ? null : [topic]))
+    const due = replicatedPartitions(await cluster.describe(topic === undefined ? null : [topic]))
       .filter(isSelected)
       .filter(({ leader, replicas }) => (flags.unclean ? leader === null : leader !== replicas[0]))
       .map(({ topic, partition }) => ({ topic, partition }));

@@ -8,12 +8,12 @@ import {
   type ReplicaSizes,
   readConfigs,
   readReplicaSizes,
+  replicatedPartitions,
   withRetries,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { note } from "../note.ts";
 import { readLogDirs } from "../status/log-dirs.ts";
-import { partitionsOf } from "../status/replicas.ts";
 
 export interface NodeLayout extends PlannedNode {
   /** Null if unknown. */
@@ -105,7 +105,7 @@ function readReplicas(cluster: Cluster, topics: readonly string[] | null): Promi
     const moves = new Map((await listReassignments(cluster)).map((move) => [keyOf(move), move]));
     const described = await cluster.describe(topics);
     const allSizes = await readReplicaSizes(cluster);
-    const partitions = partitionsOf(described).map((found): PartitionLayout => {
+    const partitions = replicatedPartitions(described).map((found): PartitionLayout => {
       const { topic, partition, leader, inSync } = found;
       const move = moves.get(keyOf(found)) ?? null;
       const sizes = allSizes.get(keyOf(found)) ?? new Map<number, number>();

@@ -1,10 +1,17 @@
-import { ClientError, type Cluster, findPartitions, keyOf, type ReplicaSizes, readReplicaSizes } from "@chronik/client";
+import {
+  ClientError,
+  type Cluster,
+  findPartitions,
+  keyOf,
+  type ReplicaSizes,
+  readReplicaSizes,
+  replicatedPartitions,
+} from "@chronik/client";
 import { formatBytes } from "@chronik/diagnostics";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { noteOfflineDeletedTopics } from "../backup/waiting-topics.ts";
 import { note } from "../note.ts";
 import type { Output } from "../output.ts";
-import { partitionsOf } from "../status/replicas.ts";
 import { printTable } from "../table.ts";
 import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
@@ -21,7 +28,7 @@ export function listPartitions(names: readonly string[], flags: ListPartitionsFl
     for (const name of names) await findPartitions(cluster, name);
     const described = await cluster.describe(names.length > 0 ? [...new Set(names)] : null);
     const sizes = await readSizesIfAllowed(cluster);
-    const partitions = partitionsOf(described)
+    const partitions = replicatedPartitions(described)
       .filter(({ isInternal }) => !isInternal || flags.internal || names.length > 0)
       .map(({ topic, partition, leader, replicas, inSync }) => {
         const byNode = sizes.get(keyOf({ topic, partition })) ?? new Map<number, number>();

@@ -5,7 +5,7 @@ import type { Member } from "../members/members.ts";
 /** The output of `chronik status --json`. */
 export interface ClusterStatus {
   readonly healthy: boolean;
-  /** Why the cluster is unhealthy, one sentence each. */
+  /** Why the cluster is unhealthy: the messages of the findings that are problems. */
   readonly problems: readonly string[];
   readonly clusterId: string | null;
   /** The controller's node id, or null if there is none or it is unknown. */
@@ -14,7 +14,7 @@ export interface ClusterStatus {
   readonly quorum: QuorumStatus | null;
   /** Absent if backup is off. */
   readonly backup?: BackupReport;
-  /** Risks to the cluster and how to resolve them. The messages of those that are problems are also in `problems`. */
+  /** What is wrong or at risk, and how to resolve it. Problems come first. */
   readonly findings: readonly HealthFinding[];
   readonly nodes: readonly NodeStatus[];
   readonly partitions: PartitionsStatus;

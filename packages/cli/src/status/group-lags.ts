@@ -8,6 +8,7 @@ import {
   linkTo,
   OFFSETS_TOPIC,
   offsetsOnLeader,
+  type ReplicatedPartition,
   readGroupView,
   readLags,
   readOffsetGaps,
@@ -16,7 +17,6 @@ import {
 } from "@chronik/client";
 import { errorCodes, offsetFetch } from "@chronik/kafka-protocol";
 import type { GroupLag } from "./cluster-status.ts";
-import type { ReplicatedPartition } from "./replicas.ts";
 
 interface Group extends GroupPositions {
   readonly group: string;

@@ -3,14 +3,15 @@ import {
   diskOf,
   type HealthReport,
   isRetriableError,
+  isUnderReplicated,
   keyOf,
+  type ReplicatedPartition,
   readHealth,
   readNodeReport,
   within,
 } from "@chronik/client";
 import type { describeLogDirs, ResponseOf } from "@chronik/kafka-protocol";
 import type { DiskStatus } from "./cluster-status.ts";
-import { isUnderReplicated, type ReplicatedPartition } from "./replicas.ts";
 
 /** A node's DescribeLogDirs results. */
 export interface LogDirs {

@@ -1,36 +1,45 @@
-import { counted, formatAddress } from "@chronik/common";
+import { clientFinding, fullDisk, type HealthFinding } from "@chronik/client";
+import { formatAddress } from "@chronik/common";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 
-/** Maximum number of partitions listed. */
-const NAMED_MAX = 5;
-
-type Observed = Pick<ClusterStatus, "metadataLeader" | "nodes" | "partitions" | "findings">;
-
-/** Returns every reason why a cluster is unhealthy, one sentence each. */
-export function problemsOf({ metadataLeader, nodes, partitions, findings }: Observed): readonly string[] {
-  const { offline, belowMinInSync, underReplicated, mayBeOutdated } = partitions;
-  const withNames = (names: readonly string[], what: string) => {
-    return names.length === 0 ? [] : [`${counted(names.length, "partition")} ${what}: ${named(names)}`];
-  };
-  return [
-    ...(metadataLeader === null ? ["there is no controller: is a majority of the voters up?"] : []),
-    ...(metadataLeader !== null && mayBeOutdated ? ["the metadata of the queried node may be outdated"] : []),
-    ...nodes.flatMap(problemOf),
-    ...withNames(offline, "offline"),
-    ...withNames(belowMinInSync, "below min.insync.replicas"),
-    ...withNames(underReplicated, "under-replicated"),
-    ...findings.filter(({ isProblem }) => isProblem).map(({ message }) => message),
-  ];
+/** Derives the verdict from the findings alone, so that a cluster is never unhealthy without a cause and advice. */
+export function verdictOf(findings: readonly HealthFinding[]): Pick<ClusterStatus, "healthy" | "problems"> {
+  const problems = findings.filter(({ isProblem }) => isProblem).map(({ message }) => message);
+  return { healthy: problems.length === 0, problems };
 }
 
-function problemOf({ nodeId, state, behind, disk, address }: NodeStatus): readonly string[] {
-  if (state === "down") return [`node ${nodeId} is down`];
-  if (state === "silent") return [`node ${nodeId} is not responding at ${formatAddress(address!)}`];
-  if (state === "joining") return [`node ${nodeId} is joining and is ${behind} entries behind in the metadata log`];
-  return disk?.isFull ? [`the disk of node ${nodeId} is full`] : [];
+/** Reports a missing controller, or a queried node that has lost contact with it. */
+export function checkController(metadataLeader: number | null, mayBeOutdated: boolean): HealthFinding[] {
+  if (metadataLeader === null) {
+    const advice = "start a majority of the voters, and check that they can reach each other's controller listener";
+    return [clientFinding("noController", { message: "there is no controller", advice })];
+  }
+  if (!mayBeOutdated) return [];
+  const message = "the metadata of the queried node may be outdated";
+  const advice = `query another node with -b, and check this one's connection with the controller, node ${metadataLeader}`;
+  return [clientFinding("outdatedMetadata", { message, advice })];
 }
 
-/** Lists the first few names. */
-export function named(names: readonly string[]): string {
-  return [...names.slice(0, NAMED_MAX), ...(names.length > NAMED_MAX ? ["…"] : [])].join(", ");
+/** Reports the state of a node. One that is down is left to `availabilityFindings`, which names its topics. */
+export function checkNode({ nodeId, state, behind, disk, address }: NodeStatus): HealthFinding[] {
+  switch (state) {
+    case "up":
+    case "down":
+      return disk?.isFull ? [fullDisk(nodeId)] : [];
+    case "silent": {
+      const message = `node ${nodeId} is not responding at ${formatAddress(address!)}`;
+      const advice = `start node ${nodeId} if it has stopped; otherwise check its load, and that clients can reach that address`;
+      return [clientFinding("silentNode", { message, advice })];
+    }
+    case "joining": {
+      const message = `node ${nodeId} is joining and is ${behind} entries behind in the metadata log`;
+      const advice = `wait for it; if it makes no progress, check that node ${nodeId} is running, and read its log`;
+      return [clientFinding("joiningNode", { message, advice })];
+    }
+  }
+}
+
+export function unreachableCluster({ message }: Error): HealthFinding {
+  const advice = "start the nodes, or check the addresses in -b and the network";
+  return clientFinding("unreachableCluster", { message, advice });
 }

@@ -1,4 +1,11 @@
-import { type Cluster, withRetries } from "@chronik/client";
+import {
+  availabilityFindings,
+  type Cluster,
+  type ReplicatedPartition,
+  rankFindings,
+  replicatedPartitions,
+  withRetries,
+} from "@chronik/client";
 import { membersOf, readBrokers } from "../members/members.ts";
 import type { ClusterStatus, NodeStatus } from "./cluster-status.ts";
 import { type Members, markControllers } from "./controllers.ts";
@@ -9,8 +16,8 @@ import { readGroupLags } from "./group-lags.ts";
 import { checkHiddenTopics, isHiddenOutOfSync } from "./hidden-topics.ts";
 import { catchingUp, type LogDirs, readLogDirs } from "./log-dirs.ts";
 import { markLowDisk } from "./low-disk.ts";
-import { problemsOf } from "./problems.ts";
-import { classifyPartitions, partitionsOf, type ReplicatedPartition } from "./replicas.ts";
+import { checkController, checkNode, unreachableCluster, verdictOf } from "./problems.ts";
+import { classifyPartitions, readMinimums } from "./replicas.ts";
 
 const ANOTHER_NODE_MS = 1000;
 
@@ -28,9 +35,9 @@ export function readStatus(cluster: Cluster, connectionArgs: readonly string[] =
 async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Promise<ClusterStatus> {
   const described = await cluster.describe(null);
   const brokers = await readBrokers(cluster);
-  const all = partitionsOf(described);
+  const all = replicatedPartitions(described);
   const up = brokers.filter(({ isFenced }) => !isFenced).map(({ brokerId }) => brokerId);
-  const partitions = await classifyPartitions(cluster, all);
+  const minInSync = await readMinimums(cluster, all);
   const features = await readFeaturesStatus(cluster);
   // Run concurrently, because each request may wait for an unresponsive node. The quorum request is the last on its
   // connection, so it delays no other.
@@ -48,14 +55,24 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
   const nodes = members.map((member) => nodeStatus(member, all, logDirs));
   const safety = assessSafety(nodes, logDirs, connectionArgs);
   const hidden = await checkHiddenTopics(cluster, all, [...logDirs.values()]);
-  const status = {
+  const metadataLeader = quorum?.leaderId ?? null;
+  const downNodes = nodes.filter(({ state }) => state === "down").map(({ nodeId }) => nodeId);
+  const findings = rankFindings([
+    ...checkController(metadataLeader, described.mayBeOutdated),
+    ...nodes.flatMap(checkNode),
+    ...availabilityFindings({ downNodes, partitions: all, minInSync }),
+    ...safety.findings,
+    ...hidden,
+  ]);
+  return {
+    ...verdictOf(findings),
     clusterId: described.clusterId,
-    metadataLeader: quorum?.leaderId ?? null,
+    metadataLeader,
     ...safety,
-    findings: [...safety.findings, ...hidden],
+    findings,
     nodes,
     partitions: {
-      ...partitions,
+      ...classifyPartitions(all, minInSync),
       // Only a controller can record that a replica has fallen behind.
       ...((quorum === null || described.mayBeOutdated) && { mayBeOutdated: true as const }),
       ...((hidden.length > 0 || safety.findings.some(isHiddenOutOfSync)) && { hasHiddenTopics: true as const }),
@@ -63,9 +80,6 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
     groups: responsive.length < up.length ? null : await readGroupLags(cluster, up, all),
     features,
   };
-  const problems = problemsOf(status);
-  const healthy = problems.length === 0;
-  return { healthy, problems, ...status };
 }
 
 function nodeStatus(
@@ -88,15 +102,16 @@ function nodeStatus(
 /** Returns the status of a cluster in which no node responds. */
 export function unreachable(error: Error): ClusterStatus {
   const partitions = { total: 0, offline: [], belowMinInSync: [], underReplicated: [] };
-  const nothing = {
+  const findings = [unreachableCluster(error)];
+  return {
+    ...verdictOf(findings),
     clusterId: null,
     metadataLeader: null,
     quorum: null,
-    findings: [],
+    findings,
     nodes: [],
     partitions,
     groups: null,
     features: null,
   };
-  return { healthy: false, problems: [error.message], ...nothing };
 }

@@ -1,50 +1,35 @@
-import { type Cluster, comparePartitions, keyOf, readMinInSync, type TopicPartition } from "@chronik/client";
-import type { MetadataResponse } from "@chronik/kafka-protocol";
+import {
+  type Availability,
+  type Cluster,
+  isBelowMinInSync,
+  isUnderReplicated,
+  keyOf,
+  type ReplicatedPartition,
+  readMinInSync,
+} from "@chronik/client";
 import type { PartitionsStatus } from "./cluster-status.ts";
 
-/** A partition and its replicas, by node id. */
-export interface ReplicatedPartition extends TopicPartition {
-  /** Whether the topic is internal. */
-  readonly isInternal: boolean;
-  /** Null if the partition is offline. */
-  readonly leader: number | null;
-  readonly replicas: readonly number[];
-  readonly inSync: readonly number[];
-}
-
-/** Returns all partitions, sorted by topic and number. */
-export function partitionsOf({ topics }: MetadataResponse): ReplicatedPartition[] {
-  const partitions = topics.flatMap(({ name, isInternal, partitions: own }) =>
-    own.map(({ partitionIndex: partition, leaderId, replicaNodes: replicas, isrNodes: inSync }) => {
-      return { topic: name!, isInternal, partition, leader: leaderId < 0 ? null : leaderId, replicas, inSync };
-    }),
-  );
-  return partitions.sort(comparePartitions);
-}
-
-/** Finds the offline and under-replicated partitions. Fetches `min.insync.replicas` only for affected topics. */
-export async function classifyPartitions(
+/** Fetches `min.insync.replicas` only for affected topics. It counts as 1 if the client may not read the setting. */
+export async function readMinimums(
   cluster: Cluster,
   partitions: readonly ReplicatedPartition[],
-): Promise<PartitionsStatus> {
-  const offline = partitions.filter(({ leader }) => leader === null);
-  const underReplicated = partitions.filter(isUnderReplicated);
-  const needed = new Map(await readMinInSync(cluster, [...new Set(underReplicated.map(({ topic }) => topic))]));
-  const below = underReplicated.filter(({ topic, replicas, inSync }) => {
-    // The minimum is capped at the replica count. A client that may not read the setting still sees under-replication.
-    return inSync.length < Math.min(needed.get(topic) ?? 1, replicas.length);
-  });
-  return {
-    total: partitions.length,
-    offline: worstFirst(offline),
-    belowMinInSync: worstFirst(below),
-    underReplicated: worstFirst(underReplicated),
-  };
+): Promise<Availability["minInSync"]> {
+  const topics = new Set(partitions.filter(isUnderReplicated).map(({ topic }) => topic));
+  const minimums = new Map(await readMinInSync(cluster, [...topics]));
+  return (topic) => minimums.get(topic) ?? 1;
 }
 
-/** Whether the partition has a leader and an out-of-sync replica. */
-export function isUnderReplicated({ leader, replicas, inSync }: ReplicatedPartition): boolean {
-  return leader !== null && inSync.length < replicas.length;
+/** Finds the offline and under-replicated partitions. */
+export function classifyPartitions(
+  partitions: readonly ReplicatedPartition[],
+  minInSync: Availability["minInSync"],
+): PartitionsStatus {
+  return {
+    total: partitions.length,
+    offline: worstFirst(partitions.filter(({ leader }) => leader === null)),
+    belowMinInSync: worstFirst(partitions.filter((partition) => isBelowMinInSync(partition, minInSync))),
+    underReplicated: worstFirst(partitions.filter(isUnderReplicated)),
+  };
 }
 
 function worstFirst(partitions: readonly ReplicatedPartition[]): string[] {

@@ -1,8 +1,8 @@
+import { firstNames } from "@chronik/client";
 import { counted } from "@chronik/common";
 import { formatBytes } from "@chronik/diagnostics";
 import type { ClusterStatus, NodeStatus, QuorumStatus } from "./cluster-status.ts";
 import { isHiddenOutOfSync } from "./hidden-topics.ts";
-import { named } from "./problems.ts";
 
 /** One line of the human-readable output of `chronik status`. */
 export interface StatusLine {
@@ -20,7 +20,10 @@ const TITLE_WIDTH = 13;
 /** Returns the same lines in the same order every time, unless the cluster is unreachable. */
 export function statusLines(status: ClusterStatus): readonly StatusLine[] {
   const { healthy, problems, clusterId, nodes } = status;
-  if (!healthy && nodes.length === 0) return [line("cluster", `UNHEALTHY: ${problems.join("; ")}`)];
+  if (!healthy && nodes.length === 0) {
+    const details = status.findings.map(({ advice }) => `    ${advice}`);
+    return [{ ...line("cluster", `UNHEALTHY: ${problems.join("; ")}`), details }];
+  }
   const diskStates = nodes.flatMap(({ nodeId, disk }) =>
     disk?.isFull ? [`${nodeId}`] : disk?.isLow ? [`${nodeId} low`] : [],
   );
@@ -107,7 +110,7 @@ function partitionsText({ partitions, findings }: ClusterStatus): string {
     [underReplicated, "under-replicated"],
   ] as const;
   const lacking = kinds.filter(([names]) => names.length > 0);
-  const known = lacking.map(([names, what]) => `${names.length} ${what} (${named(names)})`).join(", ");
+  const known = lacking.map(([names, what]) => `${names.length} ${what} (${firstNames(names)})`).join(", ");
   if (mayBeOutdated) {
     return `${total}${hasHiddenTopics ? " visible" : ""}, ${known || "state unknown"}; the metadata may be outdated`;
   }

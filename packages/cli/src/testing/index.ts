@@ -14,7 +14,7 @@ export { type ProduceFlags, writeLines } from "../records/produce.ts";
 export type { ClusterStatus, NodeStatus } from "../status/cluster-status.ts";
 export { markControllers } from "../status/controllers.ts";
 export { readLogDirs } from "../status/log-dirs.ts";
-export { problemsOf } from "../status/problems.ts";
+export { checkController, checkNode } from "../status/problems.ts";
 export type { StatusFlags } from "../status/status.ts";
 export { statusLines } from "../status/status-lines.ts";
 export { type ClusterFlags, withCluster } from "../with-cluster.ts";

@@ -1,6 +1,5 @@
-import { type Cluster, EARLIEST, findAvailableOffsets, keyOf, LATEST } from "@chronik/client";
+import { type Cluster, EARLIEST, findAvailableOffsets, keyOf, LATEST, replicatedPartitions } from "@chronik/client";
 import { describeConfigs } from "@chronik/kafka-protocol";
-import { partitionsOf } from "../status/replicas.ts";
 
 export interface TopicDescription {
   readonly topic: string;
@@ -22,7 +21,7 @@ const SET_FOR_TOPIC = 1;
 
 export async function describeTopics(cluster: Cluster, names: readonly string[]): Promise<TopicDescription[]> {
   const described = await cluster.describe(names);
-  const all = partitionsOf(described);
+  const all = replicatedPartitions(described);
   const led = all.filter(({ leader }) => leader !== null);
   const starts = await findAvailableOffsets(cluster, led, EARLIEST);
   const ends = await findAvailableOffsets(cluster, led, LATEST);

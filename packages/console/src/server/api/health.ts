@@ -1,4 +1,5 @@
 import {
+  availabilityFindings,
   backupOf,
   ClientError,
   type Cluster,
@@ -11,12 +12,15 @@ import {
   type HealthFinding,
   type HealthReport,
   isDiskLow,
+  isUnderReplicated,
   newestReport,
   type ReportedFinding,
+  rankFindings,
   readNodeReport,
+  replicatedPartitions,
   within,
 } from "@chronik/client";
-import { errorCodes } from "@chronik/kafka-protocol";
+import { describeCluster, errorCodes } from "@chronik/kafka-protocol";
 import type { Freshness, Health } from "../../api.ts";
 import type { ApiRequest } from "./api-request.ts";
 
@@ -29,12 +33,13 @@ export async function readFreshness({ cluster }: ApiRequest): Promise<Freshness>
 }
 
 /** `GET health` */
-export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
+export async function readHealth(request: ApiRequest): Promise<Health> {
+  const { cluster } = request;
   const nodes = await cluster.brokers();
   const results = (await Promise.all(nodes.map((nodeId) => readReport(cluster, nodeId)))).flat();
   const reports = results.filter((result) => "findings" in result);
-  // A missing permission is the same on every node.
-  const failures = new Map(results.filter((result) => "message" in result).map((each) => [each.message, each]));
+  const failures = results.filter((result) => "message" in result);
+  const availability = await checkAvailability(request);
   const newest = newestReport(reports);
   const backup = backupOf(reports);
   return {
@@ -42,8 +47,24 @@ export async function readHealth({ cluster }: ApiRequest): Promise<Health> {
     quorum: newest === undefined ? null : { voters: newest.voters, toleratedFailures: newest.toleratedFailures },
     isQuorumLost:
       reports.length > 0 && reports.every(({ findings }) => findings.some(({ kind }) => kind === "noQuorum")),
-    findings: [...findingsOf(reports), ...failures.values()].sort((a, b) => Number(b.isProblem) - Number(a.isProblem)),
+    findings: rankFindings([...availability, ...findingsOf(reports), ...failures]),
   };
+}
+
+/** Explains the nodes that are down, and the visible partitions that are not in sync. */
+async function checkAvailability({ cluster, facts, minIsr }: ApiRequest): Promise<HealthFinding[]> {
+  const [described, metadata] = await Promise.all([
+    cluster.request("any", describeCluster, { includeFencedBrokers: true }),
+    cluster.describe(null),
+  ]);
+  cluster.checkResponse(describeCluster, "the cluster", described);
+  const partitions = replicatedPartitions(metadata);
+  const affected = new Set(partitions.filter(isUnderReplicated).map(({ topic }) => topic));
+  return availabilityFindings({
+    downNodes: described.brokers.filter(({ isFenced }) => isFenced).map(({ brokerId }) => brokerId),
+    partitions,
+    minInSync: await minIsr.of(cluster, [...affected], facts.minInsyncReplicas),
+  });
 }
 
 /** Returns the findings of those nodes that send a report. */
