@@ -14,6 +14,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          kind: noQuorum
         annotations:
           summary: "{{ $labels.job }} has {{ $value }} controllers instead of one"
       - alert: ChronikPartitionsOffline
@@ -21,6 +22,7 @@ groups:
         for: 1m
         labels:
           severity: critical
+          kind: outOfSync
         annotations:
           summary: "Partitions of {{ $labels.job }} without a leader: {{ $value }}"
       - alert: ChronikUncleanElection
@@ -33,12 +35,14 @@ groups:
         expr: sum by (job) (chronik_health_problems{kind="otherCluster"}) > 0
         labels:
           severity: critical
+          kind: otherCluster
         annotations:
           summary: "The nodes of {{ $labels.job }} form two clusters with the same id; run chronik status"
       - alert: ChronikRecordsLost
         expr: sum by (job) (chronik_health_problems{kind="lostRecords"}) > 0
         labels:
           severity: critical
+          kind: lostRecords
         annotations:
           summary: "Topics of {{ $labels.job }} that may have lost records: {{ $value }}; run chronik status"
       - alert: ChronikTooFewReplicas
@@ -49,15 +53,20 @@ groups:
         annotations:
           summary: "Partitions of {{ $labels.job }} below min.insync.replicas: {{ $value }}"
       - alert: ChronikDiskFull
-        expr: chronik_disk_full == 1
+        expr: >-
+          chronik_disk_full == 1
+          or chronik_disk_usable_bytes < 64 * 1024 * 1024
+            and chronik_disk_usable_bytes <= 0.05 * chronik_disk_size_bytes
         labels:
           severity: critical
+          kind: fullDisk
         annotations:
-          summary: "{{ $labels.instance }} rejects produce requests because its disk is full"
+          summary: "{{ $labels.instance }} has a full disk, and rejects produce requests or is about to"
       - alert: ChronikDiskStalled
         expr: chronik_disk_stalled == 1
         labels:
           severity: critical
+          kind: stalledDisk
         annotations:
           summary: "Writes to {{ $labels.directory }} on {{ $labels.instance }} have stalled"
       - alert: ChronikDiskFillsUp
@@ -75,6 +84,7 @@ groups:
         for: 1m
         labels:
           severity: warning
+          kind: failedReplica
         annotations:
           summary: "Offline replicas on {{ $labels.instance }}: {{ $value }}"
       - alert: ChronikCorruptionFound
@@ -88,6 +98,7 @@ groups:
         for: 1h
         labels:
           severity: critical
+          kind: corruptReplica
         annotations:
           summary: "Corrupt logs on {{ $labels.instance }} that could not be repaired: {{ $value }}"
       - alert: ChronikJournalCorrupt
@@ -109,6 +120,7 @@ groups:
         for: 10m
         labels:
           severity: warning
+          kind: stalledMove
         annotations:
           summary: "Stalled moves in {{ $labels.job }}: {{ $value }}"
       - alert: ChronikThrottleLeftOver
@@ -116,6 +128,7 @@ groups:
         for: 15m
         labels:
           severity: warning
+          kind: throttle
         annotations:
           summary: "Topics of {{ $labels.job }} with a leftover replication throttle: {{ $value }}"
       - alert: ChronikPlaintextPeers
@@ -125,17 +138,22 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} still accepts nodes without the cluster's secret or certificates"
       - alert: ChronikNodeOut
-        expr: sum by (job) (kafka_controller_kafkacontroller_fencedbrokercount) > 0
+        # The second part finds members of the quorum that have never registered.
+        expr: >-
+          sum by (job) (kafka_controller_kafkacontroller_fencedbrokercount) > 0
+          or max by (job) (kafka_server_raft_metrics_number_of_voters + kafka_server_raft_metrics_number_of_observers)
+            - sum by (job) (kafka_brokers) > 0
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "Fenced nodes in {{ $labels.job }}: {{ $value }}"
+          summary: "Fenced or joining nodes in {{ $labels.job }}: {{ $value }}"
       - alert: ChronikUnderReplicated
         expr: sum by (job) (kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 15m
         labels:
           severity: warning
+          kind: outOfSync
         annotations:
           summary: "Under-replicated partitions in {{ $labels.job }}: {{ $value }}"
       - alert: ChronikGroupFallsBehind
@@ -161,6 +179,7 @@ groups:
         for: 10m
         labels:
           severity: warning
+          kind: stalledDeadLetters
         annotations:
           summary: "{{ $labels.instance }} cannot write dead letters, which stalls their share group"
       - alert: ChronikScheduleLate
@@ -168,6 +187,7 @@ groups:
         for: 5m
         labels:
           severity: warning
+          kind: lateSchedule
         annotations:
           summary: "Scheduled jobs of {{ $labels.topic }} are {{ $value | humanizeDuration }} late; run chronik status"
       - alert: ChronikBackupLate
@@ -185,6 +205,7 @@ groups:
         for: 5m
         labels:
           severity: warning
+          kind: mirrorLag
         annotations:
           summary: "The mirror in {{ $labels.job }} is behind its source; run chronik mirror status"
       - alert: ChronikMirrorIncomplete
@@ -198,6 +219,7 @@ groups:
         expr: max by (job) (chronik_mirror_late_write_topics) > 0
         labels:
           severity: critical
+          kind: lateMirrorWrite
         annotations:
           summary: "Promoted topics of {{ $labels.job }} that lack records of their source: {{ $value }}; run chronik mirror status"
       - alert: ChronikProducersFail
@@ -223,3 +245,21 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is overloaded: its p99 event loop delay is {{ $value | humanizeDuration }}"
+      - alert: ChronikCompactionFails
+        expr: rate(chronik_compaction_failures_total[5m]) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot compact a log, so that log keeps growing"
+      - alert: ChronikProblem
+        # Covers every problem for which no other alert with the same kind label is pending or firing. It comes last, so
+        # that it sees the current state of the others.
+        expr: >-
+          sum by (job, kind) (chronik_health_problems) > 0
+          unless on (job, kind) ALERTS{alertname!="ChronikProblem"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Problems of kind {{ $labels.kind }} in {{ $labels.job }}: {{ $value }}; run chronik status"

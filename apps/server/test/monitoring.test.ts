@@ -2,6 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import type { Metric } from "@chronik/broker";
+import { FINDING_DEFINITIONS } from "@chronik/broker/internal";
+import { CLIENT_FINDING_DEFINITIONS } from "@chronik/client";
 import { beforeAll, describe, expect, it } from "vitest";
 import { metricsIn } from "./monitoring/promql.ts";
 import { metricsOfRunningNode } from "./monitoring/running-node.ts";
@@ -21,12 +23,27 @@ function read(path: string): string {
 /** Returns the metrics and labels in an expression that no node exports. */
 function unknownIn(expression: string): string[] {
   return metricsIn(expression).flatMap(({ name, labels }) => {
-    if (name === "up") return [];
+    if (name === "up" || name === "ALERTS") return [];
     const metric = metrics.get(name) ?? metrics.get(name.replace(/_(bucket|sum|count)$/, ""));
     if (metric === undefined) return [name];
     return labels.filter((label) => ![...OWN_LABELS, ...(metric.labels ?? [])].includes(label));
   });
 }
+
+it("names the metrics by Prometheus's conventions, except for those that Kafka dashboards dictate", () => {
+  const violations = [...metrics.values()].filter(
+    ({ name, type, labels = [] }) =>
+      name.endsWith("_total") !== (type === "counter") ||
+      labels.includes("quantile") !== (type === "summary") ||
+      /_(count|sum|bucket)$/.test(name) ||
+      (name.startsWith("chronik_") && /_(ms|millis\w*|minutes|hours|days|[kmg]i?b|percent)(_|$)/.test(name)),
+  );
+  expect(violations.map(({ name }) => name).sort()).toEqual([
+    "kafka_consumergroup_current_offset_sum",
+    "kafka_consumergroup_lag_sum",
+    "kafka_server_socket_server_metrics_connection_count",
+  ]);
+});
 
 interface Panel {
   readonly title: string;
@@ -64,6 +81,38 @@ describe("deploy/prometheus/alerts.yml", () => {
       return unknownIn((folded ?? plain)!);
     });
     expect(unknown).toEqual([]);
+  });
+
+  it("ends with a rule for the problems of every kind that has no other active alert", () => {
+    expect(rules.at(-1)!.replace(/\s+/g, " ")).toContain(
+      'sum by (job, kind) (chronik_health_problems) > 0 unless on (job, kind) ALERTS{alertname!="ChronikProblem"}',
+    );
+  });
+
+  it("labels each alert about a problem with its kind, so that the last rule does not repeat it", () => {
+    const kinds = rules.flatMap((rule) => /^ +kind: (\w+)$/m.exec(rule)?.[1] ?? []);
+    expect(Object.keys(FINDING_DEFINITIONS)).toEqual(expect.arrayContaining(kinds));
+    const unlabeled = rules.filter(
+      (rule) => /by \(job\) \(chronik_health_problems/.test(rule) && !/ kind: /.test(rule),
+    );
+    expect(unlabeled).toEqual([]);
+  });
+
+  it("has an alert for each problem that only a client detects", () => {
+    const alerts = {
+      nodeDown: "ChronikNodeOut",
+      joiningNode: "ChronikNodeOut",
+      outdatedMetadata: "ChronikNodeOut",
+      noController: "ChronikNoController",
+      noLeader: "ChronikPartitionsOffline",
+      nodeBehind: "ChronikUnderReplicated",
+      silentNode: "ChronikNodeDown",
+      unreachableCluster: "ChronikNodeDown",
+      unknown: "ChronikNodeDown",
+    };
+    const problems = Object.entries(CLIENT_FINDING_DEFINITIONS).filter(([, { severity }]) => severity === "problem");
+    expect(Object.keys(alerts).sort()).toEqual(problems.map(([kind]) => kind).sort());
+    expect(rules.map((rule) => rule.split("\n")[0])).toEqual(expect.arrayContaining(Object.values(alerts)));
   });
 
   it("has each alert in docs/operations/monitoring.md, with what to do", () => {

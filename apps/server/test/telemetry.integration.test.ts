@@ -102,7 +102,8 @@ it("exports metrics and traces to the endpoint in the OTEL_* variables", async (
   expect(await chronik.exited()).toBe(0);
   expect(receiver.attributes).toMatchObject({
     "service.name": "chronik",
-    "service.instance.id": "1",
+    "service.namespace": expect.stringMatching(/\w/),
+    "service.instance.id": `${receiver.attributes["service.namespace"]}-1`,
     "deployment.environment.name": "test",
   });
   // The command line may contain secrets.

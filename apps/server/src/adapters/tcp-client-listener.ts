@@ -41,6 +41,8 @@ const SWEEP_INTERVAL_MS_MAX = 30_000;
  * and then takes a `max.connections` slot or waits for one. Idle connections are closed.
  */
 export class TcpClientListener {
+  /** TLS handshakes that failed. Clients that send nothing, as port probes do, are not counted. */
+  failedHandshakes = 0;
   readonly #options: TcpClientListenerOptions;
   readonly #open = new Set<ServedConnection>();
   /** Sockets that are waiting for a slot. */
@@ -168,7 +170,10 @@ export class TcpClientListener {
           this.#closures.warn(`client connection closed: ${reason}`, { ...arrival });
         socket.secure((result) => {
           if ("principal" in result) afterHandshake();
-          else if (result.refused !== null && !isEvicted) logClosure(result.refused);
+          else if (result.refused !== null && !isEvicted) {
+            this.failedHandshakes++;
+            logClosure(result.refused);
+          }
         }, logClosure);
       },
       evict: () => {

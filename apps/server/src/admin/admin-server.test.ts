@@ -32,6 +32,16 @@ it("/readyz reports readiness and the startup step", async () => {
   expect(await get("/readyz")).toEqual([503, "stalled\n"]);
 });
 
+it("counts requests with a wrong token, but not those without one", async () => {
+  let count = 0;
+  const { get } = await open({ token: "right", onInvalidToken: () => void count++ });
+  await get("/status");
+  await get("/status", { headers: { authorization: "Bearer right" } });
+  expect(count).toBe(0);
+  await get("/status", { headers: { authorization: "Bearer wrong" } });
+  expect(count).toBe(1);
+});
+
 it("/healthz returns 200 as long as the process responds", async () => {
   const { get } = await open();
   expect(await get("/healthz")).toEqual([200, "alive\n"]);

@@ -1,6 +1,6 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import type { Denial } from "@chronik/console/server";
-import { denialOf, hasBearer } from "./admin-access.ts";
+import { denialOf, hasBearer, isAdmin } from "./admin-access.ts";
 import { findCrossSiteProblem } from "./cross-site.ts";
 
 /**
@@ -21,6 +21,8 @@ export interface AdminTokens {
   readonly token?: string | null;
   /** The token of a secured node that has no configured one. */
   readonly generatedToken?: string | undefined;
+  /** Called for each request with a wrong bearer token, whatever its route. */
+  readonly onInvalidToken?: (() => void) | undefined;
 }
 
 export interface Route {
@@ -39,8 +41,9 @@ const ADMIN_PATHS = "the paths are /readyz, /healthz, /status and /metrics";
  * needs `admin` access before it gets a 404 or 405.
  */
 export function createRouter(routes: readonly Route[], tokens: AdminTokens, pathsHint = ADMIN_PATHS): RequestListener {
-  const { token = null } = tokens;
+  const { token = null, generatedToken = null } = tokens;
   return (request, response) => {
+    if (hasBearer(request) && !isAdmin(request, token ?? generatedToken)) tokens.onInvalidToken?.();
     // Checked before routing, so that it covers every route that can change state.
     const crossSiteProblem = isReading(request) ? null : findCrossSiteProblem(request.headers, token !== null);
     if (crossSiteProblem !== null) return send(response, 403, crossSiteProblem);

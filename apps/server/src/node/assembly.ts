@@ -137,6 +137,10 @@ export class Assembly {
     return this.#abort.signal;
   }
 
+  get clusterId(): string | undefined {
+    return this.#directory?.clusterId;
+  }
+
   get telemetry(): NodeTelemetry {
     return this.#observers.telemetry;
   }
@@ -206,6 +210,7 @@ export class Assembly {
       timeline: this.#observers.timeline,
       status: () => this.#status(),
       metrics: metricsRoute(() => this.telemetry.sources(), logger),
+      onInvalidToken: this.telemetry.onInvalidToken,
       testControls,
       connectionsMax: this.files.adminConnections,
     });
@@ -373,7 +378,9 @@ export class Assembly {
       return { nodeId: node, address: formatAddress({ host, port }), reachable, error: error?.message ?? null };
     });
     const clusterId = this.#directory?.clusterId ?? null;
-    return { nodeId, clusterId, dataDir, findings: nodeFindings(this.#broker), ...this.#broker?.status(), peers };
+    const status = this.#broker?.status();
+    const findings = status ? nodeFindings(this.#broker!) : null;
+    return { nodeId, clusterId, dataDir, findings, ...status, peers };
   }
 }
 

@@ -27,6 +27,11 @@ export class ChronikNode {
   }
 
   /** The node's metrics and traces. */
+  /** Undefined until the data directory is open. */
+  get clusterId(): string | undefined {
+    return this.#assembly.clusterId;
+  }
+
   get telemetry(): NodeTelemetry {
     return this.#assembly.telemetry;
   }

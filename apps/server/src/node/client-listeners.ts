@@ -107,6 +107,11 @@ export class ClientListeners {
     return new Map([...this.ports.keys()].map((name, at) => [name, this.#listeners[at]!.connectionCount]));
   }
 
+  /** Returns the number of failed TLS handshakes of each listener, by name. */
+  failedHandshakes(): ReadonlyMap<string, number> {
+    return new Map([...this.ports.keys()].map((name, at) => [name, this.#listeners[at]!.failedHandshakes]));
+  }
+
   /** Stops accepting connections. Existing ones stay open. */
   stopAccepting(): void {
     for (const listener of this.#listeners) listener.stopAccepting();

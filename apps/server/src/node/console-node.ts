@@ -20,6 +20,7 @@ export interface ConsoleNodeOptions {
   readonly listeners: () => Pick<ClientListeners, "ports" | "certificateOf" | "guards"> | undefined;
   readonly registry: () => Pick<NodeRegistry, "request"> | undefined;
   readonly throughput: Pick<NodeTimeline, "rates" | "clusterThroughput">;
+  readonly onInvalidToken?: (() => void) | undefined;
 }
 
 /** Returns the console's view of this node. */
@@ -43,9 +44,10 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       requiresToken,
       acceptsToken(given, host) {
         const isValid = [consoleToken, adminToken].some((own) => own !== null && isToken(`Bearer ${given}`, own));
-        if (!isValid)
-          limitedLog.log("info", "console authentication failed", () => ({ host, reason: "invalid token" }));
-        return isValid;
+        if (isValid) return true;
+        options.onInvalidToken?.();
+        limitedLog.log("info", "console authentication failed", () => ({ host, reason: "invalid token" }));
+        return false;
       },
       denialOf: (request) => denialOf(request, adminToken),
       isAdmin: (request) => isAdmin(request, adminToken ?? generatedToken),

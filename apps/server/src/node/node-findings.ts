@@ -1,11 +1,14 @@
 import type { BrokerNode } from "@chronik/broker";
 import { assemblyOf, effectiveTopicConfig, NO_LEADER, topicNamed } from "@chronik/broker/internal";
-import { availabilityFindings, findingsOf, type HealthFinding, rankFindings } from "@chronik/client";
+import { availabilityFindings, formatFinding, type HealthFinding, rankFindings } from "@chronik/client";
 
-/** Returns the findings of `chronik status` as far as this node knows them. Null before its storage is open. */
-export function nodeFindings(broker: BrokerNode | undefined): HealthFinding[] | null {
-  const opened = broker && assemblyOf(broker);
-  if (!opened) return null;
+/**
+ * Returns the findings of `chronik status` as far as this node knows them.
+ *
+ * @param broker Must have opened its storage.
+ */
+export function nodeFindings(broker: BrokerNode): HealthFinding[] {
+  const opened = assemblyOf(broker)!;
   const { config } = opened.services;
   const { image } = opened.log.metadata;
   const availability = availabilityFindings({
@@ -19,5 +22,8 @@ export function nodeFindings(broker: BrokerNode | undefined): HealthFinding[] | 
     minInSync: (topic) =>
       effectiveTopicConfig(config.topicDefaults, topicNamed(image, topic)!.configs).minInsyncReplicas,
   });
-  return rankFindings([...availability, ...findingsOf([opened.health.checks.report()])]);
+  const { findings } = opened.health.checks.report();
+  // The findings above cover the same partitions as `outOfSync`, and name the cause.
+  const reported = findings.filter(({ kind }) => kind !== "outOfSync").map((finding) => formatFinding(finding, []));
+  return rankFindings([...availability, ...reported]);
 }

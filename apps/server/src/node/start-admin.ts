@@ -41,6 +41,7 @@ export async function startAdmin(
     routes,
     token,
     generatedToken,
+    onInvalidToken: options.onInvalidToken,
     tls: tls && (() => tls.rules.context),
     connectionsMax,
     logger,

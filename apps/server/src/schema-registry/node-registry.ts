@@ -63,6 +63,8 @@ export interface NodeRegistryOptions {
 export class NodeRegistry implements SubjectDirectory {
   /** Number of thread failures. */
   restarts = 0;
+  /** Requests whose credentials were rejected. */
+  failedAuthentications = 0;
   problem: string | null = null;
   readonly #options: NodeRegistryOptions;
   readonly #tls: ListenerTls | undefined;
@@ -296,6 +298,7 @@ export class NodeRegistry implements SubjectDirectory {
     if ("principal" in outcome) return outcome;
     const { failure: reason } = outcome;
     if (reason === null) return { delayMs: 0 };
+    this.failedAuthentications++;
     this.#limitedLog.log("info", "schema registry authentication failed", () => ({ host, reason }));
     return { delayMs: this.#authenticator.failureDelayMs };
   }

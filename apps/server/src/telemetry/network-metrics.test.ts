@@ -9,7 +9,7 @@ it("reports when the certificate of each TLS listener expires, in seconds", () =
   ] as unknown as ListenerGuard[];
   const metrics = networkMetrics(() => ({
     network: undefined,
-    listeners: { guards, connectionCounts: () => new Map() },
+    listeners: { guards, connectionCounts: () => new Map(), failedHandshakes: () => new Map() },
   }));
   const expiry = metrics.find(({ name }) => name === "chronik_certificate_expiry_timestamp_seconds")!;
   expect([...expiry.samples()]).toEqual([{ labels: { listener: "SSL" }, value: 1_893_456_000 }]);

@@ -8,7 +8,11 @@ export interface NetworkParts {
   readonly network: TcpPeerNetwork | undefined;
   /** The client listeners. Their connections are counted by listener name. */
   readonly listeners:
-    | { readonly guards: readonly ListenerGuard[]; connectionCounts(): ReadonlyMap<string, number> }
+    | {
+        readonly guards: readonly ListenerGuard[];
+        connectionCounts(): ReadonlyMap<string, number>;
+        failedHandshakes(): ReadonlyMap<string, number>;
+      }
     | undefined;
 }
 

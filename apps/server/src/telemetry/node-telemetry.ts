@@ -1,6 +1,7 @@
 import type { BrokerNode, MetricSource } from "@chronik/broker";
 import { DurationHistogram } from "@chronik/broker/internal";
 import { nodeClock } from "@chronik/common";
+import { authenticationMetrics } from "./authentication-metrics.ts";
 import { EventLoop } from "./event-loop.ts";
 import type { LoopWatch } from "./loop-watch.ts";
 import { type NetworkParts, networkMetrics } from "./network-metrics.ts";
@@ -20,6 +21,7 @@ export class NodeTelemetry {
   readonly parts: () => NodeParts;
   /** Passed to the broker. */
   readonly traces = new ProduceTraces();
+  #invalidTokens = 0;
   readonly #syncs = new DurationHistogram();
   readonly #loop: EventLoop;
   readonly #own: MetricSource;
@@ -33,6 +35,7 @@ export class NodeTelemetry {
       metrics: [
         ...syncMetrics(this.#syncs),
         ...networkMetrics(parts),
+        ...authenticationMetrics(parts, () => this.#invalidTokens),
         ...registry.metrics,
         ...this.#loop.metrics,
         ...processMetrics(files),
@@ -47,6 +50,9 @@ export class NodeTelemetry {
 
   /** Call with the duration of each file sync. */
   readonly onSynced = (tookMs: number): void => this.#syncs.add(tookMs, nodeClock.monotonicMs());
+
+  /** Call when a client of the admin port presents a wrong token. */
+  readonly onInvalidToken = (): void => void this.#invalidTokens++;
 
   sources(): readonly MetricSource[] {
     const { broker } = this.parts();

@@ -12,6 +12,7 @@ export interface RegistryMetricsSource {
   /** Rejects if the registry's thread is not running. */
   counts(): Promise<RegistryCounts>;
   readonly restarts: number;
+  readonly failedAuthentications: number;
 }
 
 /** A scrape does not wait longer for a busy registry; it then reports the previous values. */

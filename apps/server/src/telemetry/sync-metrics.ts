@@ -1,5 +1,5 @@
 import type { Metric, Sample } from "@chronik/broker";
-import { counter, type DurationHistogram } from "@chronik/broker/internal";
+import type { DurationHistogram } from "@chronik/broker/internal";
 
 const QUANTILES: readonly (readonly [label: string, share: number])[] = [
   ["0.50", 0.5],
@@ -10,11 +10,10 @@ const QUANTILES: readonly (readonly [label: string, share: number])[] = [
 
 /** Disk sync latency, both under Kafka's metric name and as a histogram that can be aggregated across nodes. */
 export function syncMetrics(times: DurationHistogram): readonly Metric[] {
-  const name = "kafka_log_logflushstats_logflushrateandtimems";
   return [
     {
-      name,
-      type: "gauge",
+      name: "kafka_log_logflushstats_logflushrateandtimems",
+      type: "summary",
       help: "Disk sync (fdatasync) latency in milliseconds over the last few minutes",
       labels: ["quantile"],
       *samples(): Iterable<Sample> {
@@ -22,9 +21,9 @@ export function syncMetrics(times: DurationHistogram): readonly Metric[] {
           const value = times.quantile(share);
           if (value !== undefined) yield { labels: { quantile }, value };
         }
+        yield { suffix: "_count", labels: {}, value: times.count };
       },
     },
-    counter(`${name}_count`, "Number of disk syncs", () => times.count),
     {
       name: "chronik_fsync_duration_seconds",
       type: "histogram",

@@ -40,6 +40,8 @@ const OTHERS = new Set([
   "schema.registry.url",
   "security.protocol",
   "service.instance.id",
+  "service.name",
+  "service.namespace",
   "spring.kafka.producer.properties.transaction.timeout.ms",
   "transaction.timeout.ms",
   "transaction.version",

@@ -4,11 +4,19 @@ import { join } from "node:path";
 import type { Logger, Metric } from "@chronik/broker";
 import { loadConfig } from "../../src/config/load.ts";
 import { ChronikNode } from "../../src/node/chronik-node.ts";
+import type { NodePorts } from "../../src/node/ready-message.ts";
 
 const SILENT: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
 /** Returns the metrics of a freshly started node. */
-export async function metricsOfRunningNode(): Promise<readonly Metric[]> {
+export function metricsOfRunningNode(): Promise<readonly Metric[]> {
+  return withRunningNode(async (node) => node.telemetry.sources().flatMap(({ metrics }) => metrics));
+}
+
+/** Starts a node, and stops it once `use` has settled. */
+export async function withRunningNode<Result>(
+  use: (node: ChronikNode, ports: NodePorts) => Promise<Result>,
+): Promise<Result> {
   const workingDir = mkdtempSync(join(tmpdir(), "chronik-monitoring-"));
   const overrides = ["listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "chronik.admin.port=0"];
   const { config } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir });
@@ -21,8 +29,7 @@ export async function metricsOfRunningNode(): Promise<readonly Metric[]> {
     onFatal: fail,
   });
   try {
-    await node.start();
-    return node.telemetry.sources().flatMap(({ metrics }) => metrics);
+    return await use(node, (await node.start())!);
   } finally {
     await node.stop();
     rmSync(workingDir, { recursive: true });

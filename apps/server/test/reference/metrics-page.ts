@@ -5,12 +5,15 @@ import { GENERATED, page, wrap } from "./markdown.ts";
 const SECTIONS: Readonly<Record<string, RegExp>> = {
   "Health and the controller": /^chronik_(health|quorum)_|^kafka_controller_/,
   Traffic: /^kafka_server_brokertopicmetrics_(?!replication)/,
-  "Requests and connections": /^kafka_network_requestmetrics_|_socket_server_|^chronik_(request|throttle|certificate)/,
+  "Requests and connections":
+    /^kafka_network_requestmetrics_|_socket_server_|^chronik_(request|throttle|certificate|http)/,
+  "Topics and partitions": /^kafka_(broker|topic_)/,
+  Transactions: /^chronik_transactions_|_laststableoffsetlag$/,
   "Consumer groups": /^kafka_consumergroup_/,
   "Share groups and queues": /^chronik_(share|schedule)_/,
   Replication: /replica|^chronik_peer_/,
   "Metadata quorum": /^kafka_server_raft_/,
-  Storage: /^kafka_log_|^chronik_(disk|journal|scrubber|fsync)_/,
+  Storage: /^kafka_log_|^chronik_(disk|journal|scrubber|compaction|fsync)_/,
   "Backup and tiered storage": /^chronik_(backup|tiered)_/,
   Mirrors: /^chronik_mirror_/,
   "Schema registry": /^chronik_schema_/,
@@ -23,7 +26,7 @@ export function metricsPage(metrics: readonly Metric[]): string {
   const introduction =
     "Each node serves these metrics at `/metrics` on its admin port. Labels are in braces. " +
     "[Monitoring](../operations/monitoring.md) explains how to collect them. Each histogram has `_bucket`, `_sum` and " +
-    "`_count` series. Quantiles cover the most recent one to two minutes that had samples.";
+    "`_count` series, and each metric with a `quantile` label has a `_count`. Quantiles cover the most recent one to two minutes that had samples.";
   const lists = Object.keys(SECTIONS).flatMap((title) => [`## ${title}`, sections.get(title)!.map(item).join("\n")]);
   return page(["# Metrics", GENERATED, wrap(introduction), ...lists]);
 }

@@ -2,14 +2,14 @@
 export interface Sample {
   readonly labels: Readonly<Record<string, string | number>>;
   readonly value: number;
-  /** Appended to the metric name for the parts of a histogram. */
+  /** Appended to the metric name for the parts of a histogram, and for the count of a summary. */
   readonly suffix?: "_bucket" | "_sum" | "_count";
 }
 
 /** A named metric. */
 export interface Metric {
   readonly name: string;
-  readonly type: "counter" | "gauge" | "histogram";
+  readonly type: "counter" | "gauge" | "histogram" | "summary";
   /** A short description, without a final period. */
   readonly help: string;
   /** The label names of its samples. Default: none. */

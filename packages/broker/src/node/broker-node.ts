@@ -341,7 +341,11 @@ export class BrokerNode {
     if (this.#registration !== "done")
       throw new Error("the node is not registered yet: call accept() after register() has called back");
     const { requestBytesMax } = this.#options;
-    const authentication = authenticationServices({ ports: this.#ports, options: this.#options }, log.metadata);
+    const authentication = authenticationServices(
+      { ports: this.#ports, options: this.#options },
+      log.metadata,
+      this.stats.failedAuthentications,
+    );
     const shared = {
       memory: this.#sessionMemory,
       quotas: this.#quotas,

@@ -17,6 +17,8 @@ export class BrokerStats implements RequestCounts, ReplicaStats {
   fetchRequests = 0;
   isrShrinks = 0;
   isrExpansions = 0;
+  /** Failed SASL authentications, by listener name. */
+  readonly failedAuthentications = new Map<string, number>();
   readonly topics = new TopicTraffics();
   readonly throttled = {
     leader: new WindowedRate(REPLICATION_WINDOWS),

@@ -34,6 +34,30 @@ it("exactly one node reports the controller metrics", () => {
   ]);
 });
 
+it("exactly one node reports each series of kafka_exporter, also for an offline partition", () => {
+  const { world, client } = started();
+  const topics = [{ name: "alone", numPartitions: 3, replicationFactor: 1 }];
+  client.request(1, createTopics, { topics, timeoutMs: 10_000 });
+  client.createTopic("t");
+  let live = world.cluster.ids;
+  const valuesOf = (series: string) => live.flatMap((id) => metricsOf(world, id).get(series) ?? []);
+  const of = (name: string, topic: string, partition = 0) =>
+    valuesOf(`kafka_topic_partition_${name}{topic="${topic}",partition="${partition}"}`);
+  world.eventually(() => of("in_sync_replica", "t").join() === "3");
+  const series = live
+    .flatMap((id) => [...metricsOf(world, id).keys()])
+    .filter((key) => /^kafka_(topic|broker)/.test(key));
+  expect(new Set(series).size).toBe(series.length);
+  expect([valuesOf("kafka_brokers"), valuesOf('kafka_topic_partitions{topic="alone"}')]).toEqual([[3], [3]]);
+  expect([of("current_offset", "t"), of("under_replicated_partition", "t")]).toEqual([[0], [0]]);
+  const [victim] = of("leader", "alone");
+  world.cluster.machine(victim!).kill();
+  live = live.filter((id) => id !== victim);
+  world.eventually(() => of("leader", "alone").join() === "-1" && of("in_sync_replica", "t").join() === "2");
+  expect([of("current_offset", "alone"), of("under_replicated_partition", "t")]).toEqual([[], [1]]);
+  expect(valuesOf("kafka_brokers")).toEqual([2]);
+});
+
 it("a leader reports the lag of its followers, including out-of-sync ones", () => {
   const { world, client } = started();
   client.createTopic("t");

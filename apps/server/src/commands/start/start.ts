@@ -103,7 +103,8 @@ export async function start(flags: StartFlags): Promise<void> {
     const { signal } = stopping;
     await createStartupTopics(loaded.topics, { broker: node.broker!, config, logger, signal });
     if (signal.aborted) return;
-    const sending = startOtlp({ environment: process.env, telemetry: node.telemetry, config, logger });
+    const clusterId = node.clusterId!;
+    const sending = startOtlp({ environment: process.env, telemetry: node.telemetry, config, clusterId, logger });
     endTelemetry = () => sending.then((endSending) => endSending());
     const ready = { ...ports, adminUrl: adminUrlOf(config, ports.admin) };
     notifyParent({ kind: "ready", ...ready });

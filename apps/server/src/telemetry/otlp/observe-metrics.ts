@@ -13,11 +13,12 @@ const PIECES_PER_TURN = 20;
 export function observeMetrics(source: MetricSource, meter: ObservingMeter): void {
   const observed = source.metrics.filter(isObserved).map((metric) => {
     const { name, help: description, type } = metric;
+    const options = { description, unit: unitOf(name) };
     const observable =
-      type === "counter"
-        ? meter.createObservableCounter(name, { description })
-        : meter.createObservableGauge(name, { description });
-    return { metric, observable };
+      type === "counter" ? meter.createObservableCounter(name, options) : meter.createObservableGauge(name, options);
+    // The SDK has no summaries, so their quantiles are a gauge and their count is a counter.
+    const count = type === "summary" ? meter.createObservableCounter(`${name}_count`, { description }) : observable;
+    return { metric, observable, count };
   });
   const observe = async (result: BatchObservableResult<Attributes>): Promise<void> => {
     await refreshSource(source);
@@ -25,14 +26,21 @@ export function observeMetrics(source: MetricSource, meter: ObservingMeter): voi
     for (const _ of source.prepare()) {
       if (++pieces % PIECES_PER_TURN === 0) await new Promise((resolve) => setImmediate(resolve));
     }
-    for (const { metric, observable } of observed) {
-      for (const { labels, value } of metric.samples()) result.observe(observable, value, labels);
+    for (const { metric, observable, count } of observed) {
+      for (const { suffix, labels, value } of metric.samples()) {
+        result.observe(suffix === "_count" ? count : observable, value, labels);
+      }
     }
   };
-  meter.addBatchObservableCallback(
-    observe,
-    observed.map(({ observable }) => observable),
-  );
+  meter.addBatchObservableCallback(observe, [
+    ...new Set(observed.flatMap(({ observable, count }) => [observable, count])),
+  ]);
+}
+
+/** Returns the UCUM unit that a name ends with. Prometheus would append any other unit to the name. */
+function unitOf(name: string): string {
+  if (/_seconds(_total)?$/.test(name)) return "s";
+  return /_bytes(_total)?$/.test(name) ? "By" : "";
 }
 
 function isObserved({ type, isLarge }: Metric): boolean {

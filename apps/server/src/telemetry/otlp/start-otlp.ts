@@ -13,6 +13,7 @@ export interface OtlpOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly telemetry: NodeTelemetry;
   readonly config: Pick<NodeConfig, "nodeId">;
+  readonly clusterId: string;
   readonly logger: Logger;
 }
 
@@ -40,7 +41,7 @@ export async function startOtlp(options: OtlpOptions): Promise<EndOtlp> {
   }
 }
 
-async function start(signals: Signals, { telemetry, config, logger }: OtlpOptions): Promise<EndOtlp> {
+async function start(signals: Signals, { telemetry, config, clusterId, logger }: OtlpOptions): Promise<EndOtlp> {
   // The SDK has its own bundle next to this one, so that it is loaded only on demand.
   const { startSdk }: typeof import("./sdk.ts") = await import(new URL("./opentelemetry.cjs", import.meta.url).href);
   const budget = new LimitedLog({ logger, clock: nodeClock, isShared: true });
@@ -48,8 +49,11 @@ async function start(signals: Signals, { telemetry, config, logger }: OtlpOption
     signals,
     attributes: {
       "service.name": "chronik",
+      // Prometheus derives the job from the namespace and the name, and the alerts treat a job as a cluster.
+      "service.namespace": clusterId,
       "service.version": readVersion(),
-      "service.instance.id": String(config.nodeId),
+      // Unique across clusters even if the operator overrides the namespace.
+      "service.instance.id": `${clusterId}-${config.nodeId}`,
     },
     warn: (reason) => budget.warn("OpenTelemetry reported a problem; check the OTEL_* variables", { reason }),
   });

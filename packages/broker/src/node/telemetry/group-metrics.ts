@@ -49,16 +49,21 @@ export function groupMetrics(source: GroupSource): readonly Metric[] {
   const offsets = eachPosition(({ committed }) => committed);
   return [
     metric("lag", "Consumer lag of a group on a partition, in records", ["topic", "partition"], lags),
-    metric("lag_sum", "Consumer lag of a group on a topic, in records", ["topic"], () => sums(source)),
+    metric("lag_sum", "Consumer lag of a group on a topic, in records", ["topic"], () =>
+      sums(source, ({ lag }) => lag),
+    ),
     metric("current_offset", "Committed offset of a group on a partition", ["topic", "partition"], offsets),
+    metric("current_offset_sum", "Sum of a group's committed offsets on a topic", ["topic"], () =>
+      sums(source, ({ committed }) => committed ?? 0),
+    ),
     metric("members", "Members of a group", [], () => members(source)),
   ];
 }
 
-function* sums(source: GroupSource): Iterable<Sample> {
+function* sums(source: GroupSource, read: (position: Position) => number | undefined): Iterable<Sample> {
   for (const { groupId: consumergroup, topic, positions } of positionsOf(source)) {
     let value = 0;
-    for (const { lag = Number.NaN } of positions) value += lag;
+    for (const position of positions) value += read(position) ?? Number.NaN;
     // Omit an incomplete sum, which would understate the lag.
     if (!Number.isNaN(value)) yield { labels: { consumergroup, topic }, value };
   }

@@ -4,9 +4,11 @@ import {
   deleteRecords,
   deleteTopics,
   encodeBatch,
+  endTxn,
   fetch,
   findCoordinator,
   incrementalAlterConfigs,
+  initProducerId,
   metadata,
   offsetCommit,
   produce,
@@ -51,6 +53,9 @@ it("reports a node's traffic under Kafka's names, per topic and in total", () =>
     'kafka_server_raft_metrics_current_state{state="leader"}': 1,
     kafka_server_raft_metrics_current_leader: 1,
     chronik_disk_full: 0,
+    'kafka_topic_partition_current_offset{topic="a",partition="0"}': 2,
+    'kafka_topic_partition_oldest_offset{topic="a",partition="0"}': 0,
+    'kafka_topic_partition_leader_is_preferred{topic="a",partition="0"}': 1,
   });
 });
 
@@ -95,6 +100,34 @@ it("reports consumer lag", () => {
   expect(lag()).toEqual([0, 0, 1]);
   commit(3);
   expect(lag()).toEqual([0, 0, 3]);
+  expect(readMetrics(sim.node.metrics).get('kafka_consumergroup_current_offset_sum{consumergroup="g",topic="t"}')).toBe(
+    3,
+  );
+});
+
+it("reports an open transaction, its age and the offsets that it holds back", () => {
+  const { sim, client } = started();
+  client.createTopic("t");
+  const transactionalId = "x";
+  client.ask(findCoordinator, { keyType: 1, coordinatorKeys: [transactionalId] }, { version: 4 });
+  const init = () => client.ask(initProducerId, { transactionalId, transactionTimeoutMs: 60_000 })!;
+  sim.eventually(() => init().errorCode === 0);
+  const { producerId, producerEpoch } = init();
+  const record = { timestamp: 0, key: null, value: null };
+  const records = encodeBatch({ records: [record], producerId, producerEpoch, baseSequence: 0, transactional: true });
+  const topicData = [{ name: "t", partitionData: [{ index: 0, records }] }];
+  client.ask(produce, { transactionalId, acks: -1, timeoutMs: 5000, topicData }, { version: 12 });
+  client.produceAcked("t", ["a", "b"]);
+  sim.advance(7000);
+  const read = () => {
+    const values = readMetrics(sim.node.metrics);
+    const lag = 'kafka_cluster_partition_laststableoffsetlag{topic="t",partition="0"}';
+    return ["chronik_transactions_open", "chronik_transactions_oldest_age_seconds", lag].map((key) => values.get(key));
+  };
+  expect(read()).toEqual([1, expect.closeTo(7, 0), 3]);
+  client.ask(endTxn, { transactionalId, producerId, producerEpoch, committed: true });
+  sim.advance(1000);
+  expect(read()).toEqual([0, 0, 0]);
 });
 
 it("counts a queue's dead letters before and after some are sent back", () => {

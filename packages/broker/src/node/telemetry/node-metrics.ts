@@ -11,9 +11,11 @@ import type { NodeAssembly } from "../assembly.ts";
 import type { BrokerStats } from "../broker-stats.ts";
 import { backupMetrics } from "./backup-metrics.ts";
 import { ClusterTally } from "./cluster-tally.ts";
+import { compactionMetrics } from "./compaction-metrics.ts";
 import { controllerMetrics } from "./controller-metrics.ts";
 import { deadLetterMetric } from "./dead-letter-metric.ts";
 import { deliveryCountsHandler, type GroupDeliveryCounts, requestDeliveryCounts } from "./delivery-count-requests.ts";
+import { exporterMetrics } from "./exporter-metrics.ts";
 import { type GroupSource, groupMetrics } from "./group-metrics.ts";
 import { HealthMetrics } from "./health-metrics.ts";
 import { highWatermarksHandler, type LogOffsets } from "./high-watermark-requests.ts";
@@ -30,6 +32,7 @@ import { shareMetrics } from "./share-metrics.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { trafficMetrics } from "./traffic-metrics.ts";
 import { type PeerTraffic, requestTraffic, trafficHandler } from "./traffic-requests.ts";
+import { TransactionTally, transactionMetrics } from "./transaction-metrics.ts";
 
 export interface NodeMetricsOptions {
   readonly ports: BrokerPorts;
@@ -50,6 +53,7 @@ export class NodeMetrics implements MetricSource {
   readonly #shareDeliveries = new ShareDeliveryTally();
   readonly #health = new HealthMetrics(() => this.#options.opened()?.health.checks);
   #replicas: ReplicaTally | undefined;
+  #transactions: TransactionTally | undefined;
   #mirror: MirrorSummary | undefined;
   /** Null if another node is the controller. */
   #cluster: ClusterTally | null | undefined;
@@ -64,12 +68,13 @@ export class NodeMetrics implements MetricSource {
       image: () => opened()?.log.metadata.image ?? EMPTY_IMAGE,
       offsets: (topicId, partition) => this.#offsets(topicId, partition),
     };
+    const replicas = () => opened()?.services.replicas.all() ?? [];
     this.metrics = [
       ...trafficMetrics(stats.topics),
       ...replicaMetrics({
         stats,
         tally: () => this.#replicas,
-        replicas: () => opened()?.services.replicas.all() ?? [],
+        replicas,
         monotonicMs: () => ports.clock.monotonicMs(),
       }),
       ...controllerMetrics(
@@ -78,6 +83,13 @@ export class NodeMetrics implements MetricSource {
       ),
       ...requestMetrics(this.requests),
       ...[
+        ...exporterMetrics({
+          self: options.options.nodeId,
+          image: groups.image,
+          isController: () => opened()?.log.loop.basicStatus().role === "leader",
+          replicas,
+        }),
+        ...transactionMetrics(() => (opened()?.services.mayBeOutdated() ? undefined : this.#transactions), replicas),
         ...groupMetrics(groups),
         ...shareMetrics({
           ...groups,
@@ -95,6 +107,7 @@ export class NodeMetrics implements MetricSource {
         volume: () => volumeOf(ports, options.options.dataDir),
         isLow: () => opened()?.maintenance.dataSpace.isLow || opened()?.maintenance.journalSpace.isLow,
       }),
+      ...compactionMetrics(() => opened()?.maintenance.cleaner?.stats),
       ...scrubberMetrics(() => opened()?.maintenance.scrubber),
       ...backupMetrics(() => opened()?.backup.service?.status()),
       ...this.#health.metrics,
@@ -137,6 +150,9 @@ export class NodeMetrics implements MetricSource {
     yield* replicas.read(opened.services.replicas.all());
     this.#replicas = replicas;
     yield* this.#shareDeliveries.read(opened.share.delivery.partitions());
+    const transactions = new TransactionTally();
+    yield* transactions.read(opened.transactions.coordinator.storedTransactions(), this.#options.ports.clock.nowMs());
+    this.#transactions = transactions;
     this.#mirror = opened.mirror?.summarize();
     const isController = opened.log.loop.basicStatus().role === "leader";
     yield* this.#health.read(opened.health.checks, isController);
@@ -150,7 +166,7 @@ export class NodeMetrics implements MetricSource {
   }
 
   /**
-   * Omits the gauges of groups, queues and mirror topics while this node may have been replaced as their leader without
+   * Omits the gauges of partitions, groups, queues and mirrors while this node may have been replaced as their leader without
    * knowing it, because a sum over the nodes would count them twice. Counters and gauges without labels describe only
    * this node.
    */

@@ -45,22 +45,14 @@ export function requestMetrics(meter: RequestMeter): readonly Metric[] {
     },
     {
       name: "kafka_network_requestmetrics_totaltimems",
-      type: "gauge",
+      type: "summary",
       help: "Request duration in milliseconds, over the most recent minutes that had requests",
       labels: ["request", "quantile"],
       samples: ofEach(function* ({ times }, request) {
         for (const [quantile, share] of QUANTILES) {
           yield { labels: { request, quantile }, value: times.quantile(share) ?? Number.NaN };
         }
-      }),
-    },
-    {
-      name: "kafka_network_requestmetrics_totaltimems_count",
-      type: "counter",
-      help: "Requests whose duration was measured",
-      labels: ["request"],
-      samples: ofEach(function* ({ times }, request) {
-        yield { labels: { request }, value: times.count };
+        yield { suffix: "_count", labels: { request }, value: times.count };
       }),
     },
     {

@@ -113,6 +113,7 @@ describe("LogCleaner", () => {
     const before = sizes();
     scheduler.advance(BACKOFF_MS + 100);
     expect(sizes().every((size, at) => size < before[at]! / 3)).toBe(true);
+    expect(cleaner.stats).toMatchObject({ passes: 2, failures: 0, pendingLogs: 0, dirtyRatioMax: 0 });
     const after = sizes();
     scheduler.advance(1000);
     expect(sizes()).toEqual(after);

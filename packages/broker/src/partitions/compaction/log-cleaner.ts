@@ -52,6 +52,8 @@ interface SliceEnd {
  * few milliseconds to keep the event loop responsive.
  */
 export class LogCleaner {
+  /** For the metrics. The last two describe the most recent search for the dirtiest log. */
+  readonly stats = { passes: 0, failures: 0, durationMs: 0, pendingLogs: 0, dirtyRatioMax: 0 };
   readonly #init: LogCleanerInit;
   readonly #hash: KeyHash;
   /** Partitions that failed since the last backoff. They are retried after the next one. */
@@ -104,13 +106,17 @@ export class LogCleaner {
     const partitions = [...this.#init.partitions()].filter(({ config }) => config.compaction !== null);
     let best: { readonly partition: Partition; readonly dirtiness: Dirtiness } | null = null;
     let isCheckpointDue = false;
+    let pendingLogs = 0;
     for (const [at, partition] of partitions.entries()) {
       if (at > 0 && at % CHECKS_PER_TURN === 0) yield* sleep(PAUSE_MS);
       if (this.#failed.has(partition)) continue;
       const dirtiness = this.#guarded(partition, dirtinessOf);
       if (dirtiness === null) isCheckpointDue ||= this.#guarded(partition, awaitsCheckpoint) === true;
       else if (dirtiness.ratio > (best?.dirtiness.ratio ?? -1)) best = { partition, dirtiness };
+      if (dirtiness !== null) pendingLogs++;
     }
+    this.stats.pendingLogs = pendingLogs;
+    this.stats.dirtyRatioMax = best?.dirtiness.ratio ?? 0;
     if (best === null) {
       this.#failed.clear();
       return isCheckpointDue && (yield* this.#checkpoint());
@@ -146,6 +152,7 @@ export class LogCleaner {
     this.#failed.add(partition);
     // The repair reports it.
     if (isCorruptBatch(error)) return;
+    this.stats.failures++;
     this.#init.logger.warn("log compaction failed and will be retried", fields);
   }
 
@@ -173,6 +180,7 @@ export class LogCleaner {
       },
     });
     const { sizeBytes } = replica.log;
+    const startMs = clock.monotonicMs();
     let error: Error | null;
     this.#isCompacting = true;
     replica.compacted.isRunning = true;
@@ -189,6 +197,8 @@ export class LogCleaner {
       return error;
     }
     SIMULATION: globalThis.chronikSometimes?.("a log is compacted");
+    this.stats.passes++;
+    this.stats.durationMs += clock.monotonicMs() - startMs;
     const fields = { topic: partition.topic, partition: partition.key.partition };
     const { sizeBytes: sizeBytesAfter } = replica.log;
     this.#init.logger.debug("log compacted", { ...fields, endOffset, sizeBytes, sizeBytesAfter });

@@ -118,6 +118,16 @@ describe("an unauthenticated client", () => {
     expect(origin?.principal).toBe("User:alice");
   });
 
+  it("counts as one failure of its listener, however many of its steps fail", () => {
+    new Guest(sim, { sasl: names() }).authenticateAs("alice");
+    expect(sim.node.stats.failedAuthentications.size).toBe(0);
+    const guest = new Guest(sim, { sasl: names() });
+    guest.authenticateAs("late");
+    guest.say("mallory");
+    new Guest(sim, { sasl: names() }).authenticateAs("mallory");
+    expect([...sim.node.stats.failedAuthentications]).toEqual([["PLAINTEXT", 2]]);
+  });
+
   it("gets a delayed failure response and is then disconnected, with one logged reason", () => {
     const guest = new Guest(sim, { sasl: names({ failureDelayMs: 300 }) });
     guest.handshake();

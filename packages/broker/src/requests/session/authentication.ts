@@ -46,6 +46,8 @@ export interface AuthenticationServices {
   /** Returns the current credentials. */
   readonly credentials: () => Credentials;
   readonly metadata: Pick<Metadata, "image" | "onChange">;
+  /** Called once for each connection whose authentication fails. */
+  readonly onFailure?: (listener: string) => void;
 }
 
 export interface SaslAuthenticatorOptions extends AuthenticationServices {
@@ -219,7 +221,7 @@ export class SaslAuthenticator {
     const { mechanism } = exchange;
     const failed = (why: string) => `authentication with ${mechanism} failed: ${why}`;
     if (step.kind === "goesOn") {
-      if (step.failure !== undefined) this.#failure = failed(step.failure);
+      if (step.failure !== undefined) this.#recordFailure(failed(step.failure));
       return reply(envelope.accepted(step.answer, 0));
     }
     if (step.kind === "refused") {
@@ -283,12 +285,17 @@ export class SaslAuthenticator {
 
   #fail(reason: string, chunks: readonly Uint8Array[], reply: Reply): void {
     this.#isBusy = true;
-    this.#failure ??= reason;
-    const closeReason = this.#failure;
+    const closeReason = this.#failure ?? reason;
+    this.#recordFailure(closeReason);
     this.#setTimer(this.#options.sasl.failureDelayMs ?? FAILURE_DELAY_MS, () => {
       this.#failure = null;
       reply(chunks, closeReason);
     });
+  }
+
+  #recordFailure(reason: string): void {
+    if (this.#failure === null) this.#options.onFailure?.(this.#options.connection.listener);
+    this.#failure = reason;
   }
 
   #startTimeout(): void {

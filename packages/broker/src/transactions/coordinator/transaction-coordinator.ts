@@ -152,4 +152,9 @@ export class TransactionCoordinator {
     );
     return { errorCode: errorCodes.NONE, transactions };
   }
+
+  /** Yields the state of each transactional id in the loaded shards. */
+  *storedTransactions(): Iterable<TransactionMetadata> {
+    for (const shard of this.#runtime.shards()) yield* shard.transactions.values();
+  }
 }
