@@ -1,13 +1,16 @@
 import { UNTIL_FINISHED_MS } from "@chronik/kafka-protocol/internal";
 import { type Scope, sleep, type Task, TaskSlot, wait } from "@chronik/wal/internal";
 import type { TopicImage } from "../metadata/index.ts";
-import type { ScheduleLog } from "./schedule-log.ts";
+import type { IndexEntry } from "./due-index.ts";
+import type { DueRecord, ScheduleLog } from "./schedule-log.ts";
 import type { ScheduleState } from "./schedule-state.ts";
 import { nowMsOf, type ScheduleServices } from "./services.ts";
-import { TYPES } from "./stored-records.ts";
+import { encodeValue, type StoredRecord, TYPES } from "./stored-records.ts";
 
 const INTERVAL_MS = 5000;
 const FREED_PER_SWEEP_MAX = 20_000;
+/** Bounds the size of a batch, and how long it holds the event loop. */
+const FREED_PER_BATCH_MAX = 500;
 
 export interface DedupSweepOptions {
   readonly scope: Scope;
@@ -63,7 +66,7 @@ export class DedupSweep {
   }
 
   *#sweep(): Task {
-    const { services, state, log, wake } = this.#options;
+    const { services, state, log } = this.#options;
     const { progress } = services;
     const target = this.#options.target();
     if (typeof target === "string" || !log.isLed) return;
@@ -72,14 +75,40 @@ export class DedupSweep {
       const isFinished = yield* wait<boolean>((done) => progress.hasFinished(target, barrier.endOffsets, done));
       if (!isFinished || !log.isLed || !log.isLoaded) return;
       const position = { dueMs: UNTIL_FINISHED_MS, offset: barrier.offset };
-      // The dispatcher deletes a taken id that is due.
-      for (const entry of state.index.unaccompanied(TYPES.takenId, position, FREED_PER_SWEEP_MAX)) {
-        state.postpone(entry, Math.floor(nowMsOf(services)));
-      }
-      wake();
+      const entries = state.index.unaccompanied(TYPES.takenId, position, FREED_PER_SWEEP_MAX);
+      yield* this.#free(entries.sort((a, b) => a.offset - b.offset));
     }
     const offset = this.#options.deliveredOffset();
     const endOffsets = yield* wait<readonly number[] | null>((done) => progress.endOffsets(target, done));
     this.#barrier = endOffsets && { offset, topicId: target.topicId, endOffsets };
+  }
+
+  /** Starts the time for which the ids of finished jobs stay taken. After a failure, the next sweep finds the rest. */
+  *#free(entries: readonly IndexEntry[]): Task {
+    const { services, state, log, wake } = this.#options;
+    for (let start = 0; start < entries.length;) {
+      const part = entries.slice(start, start + FREED_PER_BATCH_MAX);
+      const corrupt = new Set<IndexEntry>();
+      const read = yield* wait<DueRecord[] | string>((done) =>
+        log.readEntries(part, (entry) => corrupt.add(entry), done),
+      );
+      if (typeof read === "string" || !log.isLoaded) return;
+      const nowMs = nowMsOf(services);
+      const kept: StoredRecord[] = [];
+      for (const { entry, record } of read.filter(({ entry }) => state.isCurrent(entry))) {
+        const keepMs = record?.stored.type === TYPES.takenId ? record.stored.keepMs : undefined;
+        // The dispatcher deletes a taken id that is due.
+        if (keepMs === undefined) state.postpone(entry, Math.floor(nowMs));
+        else
+          kept.push({
+            key: record!.key,
+            value: encodeValue({ type: TYPES.takenId, dueMs: Math.ceil(nowMs) + keepMs }),
+          });
+      }
+      const problem = kept.length === 0 ? null : log.append(kept);
+      wake();
+      if (problem !== null) return;
+      start += read.length + corrupt.size;
+    }
   }
 }

@@ -131,6 +131,26 @@ test("the broker frees the job id of a finished job that holds it, but not while
   expect(values()).toEqual(["first", "retry", "second"]);
 });
 
+test("a job id that no worker frees stays taken for the shorter of its two times, also after a restart", () => {
+  const { sim, ignored, restart } = startWithReports();
+  const spy = vi.spyOn(QueueProgress.prototype, "hasFinished");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation((_topic, _endOffsets, done) => done(true));
+  // More than the sweep frees in one batch.
+  const jobs = Array.from({ length: 600 }, (_, at) => {
+    return { "job-id": `mail-${at}`, "dedup-ms": 2 ** 43, "delay-ms": 0, "keep-id-ms": "900000,60000" };
+  });
+  expect(ignored(jobs)).toEqual([]);
+  sim.advance(1000);
+  restart();
+  sim.advance(30_000);
+  restart();
+  sim.advance(29_000);
+  expect(ignored(jobs)).toHaveLength(600);
+  sim.advance(15_000);
+  expect(ignored(jobs)).toEqual([]);
+});
+
 test("an id that was freed while its job waits stays free after compaction", () => {
   const compacted = { "segment.ms": "1000", "delete.retention.ms": "0", "min.cleanable.dirty.ratio": "0" };
   const { sim, add, send, restart } = startWithReports(compacted);

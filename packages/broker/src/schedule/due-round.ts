@@ -2,6 +2,7 @@
 import type { RecordHeader } from "@chronik/kafka-protocol";
 import {
   parseDedupJobId,
+  parseKeepIdTimes,
   RETRY_HEADERS,
   RETRY_ID_PREFIX,
   SCHEDULE_HEADERS,
@@ -102,7 +103,8 @@ export class DueRound {
     const blocker = this.#findBlocker(job, record);
     if (blocker !== null) return blocker;
     this.#deliver(record, job.dueMs);
-    if (heldKey !== null) this.#store(heldKey, { type: TYPES.takenId, dueMs: UNTIL_FINISHED_MS });
+    if (heldKey !== null)
+      this.#store(heldKey, { type: TYPES.takenId, dueMs: UNTIL_FINISHED_MS, keepMs: keepMsOf(job) });
     if (heldKey !== key) {
       this.#store(key, job.dedupMs > 0 ? { type: TYPES.takenId, dueMs: Math.ceil(this.#nowMs) + job.dedupMs } : null);
     }
@@ -193,6 +195,12 @@ export class DueRound {
   #store(key: Uint8Array, stored: Stored | null): void {
     this.records.push({ key, value: stored && encodeValue(stored) });
   }
+}
+
+/** The broker does not learn whether a job has completed or failed, so the shorter of the two times applies. */
+function keepMsOf({ payload }: StoredJob): number {
+  const times = parseKeepIdTimes(headerText(payload, RETRY_HEADERS.keepIdMs));
+  return times === null ? 0 : Math.min(times.completedMs, times.failedMs);
 }
 
 function isNoVersion({ keyBytes }: RecordHeader): boolean {

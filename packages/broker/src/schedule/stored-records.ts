@@ -2,7 +2,8 @@
  * The stored format of a schedule topic. The key names one job, one repeating job or the outbox, so that compaction
  * keeps only its current state. A value starts with its type and the time at which it is due.
  *
- * The fields after a payload are optional. Earlier releases do not write them, and ignore them when they read.
+ * The fields after a payload, and after the time of a taken id, are optional. Earlier releases do not write them, and
+ * ignore them when they read.
  */
 import {
   BATCH_HEADER_BYTES,
@@ -77,8 +78,14 @@ export interface StoredOutbox {
   readonly batches: readonly OutboxBatch[];
 }
 
-export type Stored =
-  StoredJob | StoredRepeating | StoredOutbox | { readonly type: typeof TYPES.takenId; readonly dueMs: number };
+export interface StoredTakenId {
+  readonly type: typeof TYPES.takenId;
+  readonly dueMs: number;
+  /** For a job id that is held until its job has finished: how long it stays taken afterward if no worker frees it. */
+  readonly keepMs?: number;
+}
+
+export type Stored = StoredJob | StoredRepeating | StoredOutbox | StoredTakenId;
 
 export interface StoredRecord {
   readonly key: Uint8Array;
@@ -148,7 +155,7 @@ export function encodeValue(stored: Stored): Uint8Array {
       writer.int32(partition);
       writer.compactBytes(bytes);
     }
-  }
+  } else if (stored.keepMs) writer.int64(stored.keepMs);
   return writer.takeCopy();
 }
 
@@ -177,7 +184,7 @@ export function decodeValue(value: Uint8Array): Stored {
       };
     }
     case TYPES.takenId:
-      return { type, dueMs };
+      return reader.remaining > 0 ? { type, dueMs, keepMs: reader.int64() } : { type, dueMs };
     case TYPES.outbox: {
       const readBatch = () => ({ partition: reader.int32(), bytes: reader.compactBytes() });
       return { type, dueMs, batches: Array.from({ length: reader.uvarint() }, readBatch) };

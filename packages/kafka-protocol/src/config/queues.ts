@@ -18,10 +18,24 @@ export const RETRY_HEADERS = {
   group: "chronik-group",
   /** Set by the broker on a job that holds its id until it has finished: the version with which to free that id. */
   idVersion: "chronik-id-version",
+  /** Milliseconds for which the job's id stays taken after it has completed, and after it has failed, as `0,300000`. */
+  keepIdMs: "chronik-keep-id-ms",
 } as const;
 
 /** The end of an id that is held until its job has finished. It is later than every due time. */
 export const UNTIL_FINISHED_MS: number = 2 ** 43;
+
+/** How long a job's id stays taken after the job has finished. */
+export interface KeepIdTimes {
+  readonly completedMs: number;
+  readonly failedMs: number;
+}
+
+/** Parses the header `keepIdMs`. Returns null if it is absent or malformed. */
+export function parseKeepIdTimes(text: string | null): KeepIdTimes | null {
+  const match = /^(\d{1,12}),(\d{1,12})$/.exec(text ?? "");
+  return match && { completedMs: Number(match[1]), failedMs: Number(match[2]) };
+}
 
 /** Returns the name of a queue's dead-letter topic, unless its group sets another. */
 export function defaultDeadLetterTopic(topic: string): string {
