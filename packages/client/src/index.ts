@@ -101,6 +101,7 @@ export { findJobOrOutcome } from "./queues/find-job-or-outcome.ts";
 export { findQueues } from "./queues/find-queues.ts";
 export { readSoon } from "./queues/inspection.ts";
 export { JOB_STATES, type JobEntry, type JobState } from "./queues/job-entry.ts";
+export { fixedKeepMs, isGeneratedId } from "./queues/job-ids.ts";
 export { jobLossOfGroupDeletion, jobLossOfReset, jobLossOfTopicDeletion, jobLossOfTrim } from "./queues/job-loss.ts";
 export type { JobPage } from "./queues/job-page.ts";
 export { findJob, type ListJobsOptions, listJobs } from "./queues/jobs.ts";

@@ -18,7 +18,7 @@ import { type Failure, toCopy, toDeadLetter, toScheduledCopy } from "./failure-r
 import { FailureWriter, isOutage, WRITE_TIMEOUT_MS } from "./failure-writer.ts";
 import { DEFAULT_DELIVERY_LIMIT, type GroupSettings, type GroupSettingsCache } from "./group-settings.ts";
 import { attemptsOfCopies, isDeadLetter } from "./job.ts";
-import { toJobIdRelease } from "./job-id.ts";
+import { canLeaveIdToBroker, toJobIdRelease } from "./job-id.ts";
 import { type RetryPolicy, retryDelayMs } from "./retry-policy.ts";
 import { linkProblem, readScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 
@@ -57,6 +57,8 @@ export class FailedJobs {
   #scheduleCheck: Promise<void> | null = null;
   /** When the cluster last showed that the worker cannot schedule, on the monotonic clock. */
   #rejectedAtMs: number | null = null;
+  /** Until when the worker leaves ids to the broker, because it may not free them. On the monotonic clock. */
+  #leavesIdsUntilMs = 0;
   #link: FreshRead<string | null> | null = null;
   #compaction: { readonly isPossible: Promise<boolean>; readonly expiresAtMs: number } | null = null;
 
@@ -85,10 +87,14 @@ export class FailedJobs {
     const { record } = delivery;
     const release = toRelease(record, jobId) ?? toJobIdRelease(record, jobId, hasFailed);
     if (release === null || !delivery.isHeld()) return null;
+    const isOptional = canLeaveIdToBroker(record);
+    if (isOptional && nodeClock.monotonicMs() < this.#leavesIdsUntilMs) return null;
     const writing = this.#writerOf(scheduleTopicOf(record.topic)).write(release);
-    return writing.catch((error) =>
-      this.#report(`cannot free a job id or deduplication id of ${record.topic} at once`, error),
-    );
+    return writing.catch((error) => {
+      const isDenied = error instanceof ClientError && error.kafkaCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
+      if (isOptional && isDenied) this.#leavesIdsUntilMs = nodeClock.monotonicMs() + REJECTED_MS;
+      else this.#report(`cannot free a job id or deduplication id of ${record.topic} at once`, error);
+    });
   }
 
   /** Never rejects. */

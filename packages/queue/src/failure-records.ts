@@ -30,6 +30,8 @@ const OF_RETRIES = [
   QUEUE_HEADERS.backoff,
   QUEUE_HEADERS.jitter,
   QUEUE_HEADERS.keepOutcome,
+  QUEUE_HEADERS.keepIdMs,
+  QUEUE_HEADERS.idVersion,
 ];
 /** A copy keeps the deduplication id, so that the worker that finishes it can free that. */
 const OF_SCHEDULE: ReadonlySet<string> = new Set(
@@ -68,7 +70,6 @@ export function toDeadLetter({ record, group, deliveryCount, error }: Failure): 
   const omitted: string[] = [
     QUEUE_HEADERS.originalKey,
     SCHEDULE_HEADERS.dedupId,
-    QUEUE_HEADERS.idVersion,
     // Readers add this to the delivery count, which already includes it.
     ...(hasOwnBackoff(record) ? [] : [QUEUE_HEADERS.attemptsMade]),
     ...(assignedIdOf(record) === null ? [QUEUE_HEADERS.originalId, SCHEDULE_HEADERS.jobId] : []),

@@ -1,4 +1,4 @@
-import { ClientError, type Cluster, findDefaultGroups, within } from "@chronik/client";
+import { ClientError, type Cluster, findDefaultGroups } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 
 /** How long a result is reused, because finding the groups takes requests to every node. */
@@ -18,24 +18,19 @@ export class GroupChoice {
     this.#topic = topic;
   }
 
-  /** @throws ClientError, also if the topic has several groups and none is the default. */
-  async choose(): Promise<string> {
+  /** Returns the groups that a call may mean. @throws ClientError */
+  async candidates(): Promise<readonly string[]> {
     if (nodeClock.monotonicMs() >= this.#expiresAtMs) this.#groups = this.#find();
     const groups = await this.#groups;
-    if (groups.length <= 1) return groups[0] ?? this.#topic;
-    const advice = `choose one with the option group: ${groups.join(", ")}`;
-    throw new ClientError("REFUSED", `topic ${this.#topic} has several share groups; ${advice}`);
+    return groups.length === 0 ? [this.#topic] : groups;
   }
 
-  /** Reports why it cannot choose a group in time, and then returns the one that is named after the topic. */
-  async chooseOrWarn(timeoutMs: number, onWarning: (warning: string) => void): Promise<string> {
-    try {
-      return await within(timeoutMs, this.choose());
-    } catch (error) {
-      if (!(error instanceof ClientError) || this.#cluster.isAborted) throw error;
-      onWarning(`using group ${this.#topic}, which may not be the workers' group: ${error.message}`);
-      return this.#topic;
-    }
+  /** @throws ClientError, also if the topic has several groups and none is the default. */
+  async choose(): Promise<string> {
+    const groups = await this.candidates();
+    if (groups.length === 1) return groups[0]!;
+    const advice = `choose one with the option group: ${groups.join(", ")}`;
+    throw new ClientError("REFUSED", `topic ${this.#topic} has several share groups; ${advice}`);
   }
 
   async #find(): Promise<readonly string[]> {

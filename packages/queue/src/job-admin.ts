@@ -17,6 +17,7 @@ import {
   type QueueName,
   queueCounts,
   readOldestDeadLetters,
+  readStoredJobs,
   redrive,
   removeJob,
   rescheduleJob,
@@ -49,14 +50,11 @@ import type {
 import { checkRunAt, delayOf } from "./job-options.ts";
 import { type Parse, toDeadLetter, toJobInfo } from "./listed-jobs.ts";
 import { checkOptionNames } from "./option-names.ts";
-import { warn } from "./warnings.ts";
 
 type Extra = readonly unknown[];
 /** The group that a call or its queue names, or null. */
 type NamedGroup = string | null;
 
-/** How long a call that can do without the choice of a group waits for it. */
-const CHOICE_TIMEOUT_MS = 5000;
 const DEAD_LETTERS_DEFAULT = 100;
 const GET_JOBS = "getJobs({ state, limit, cursor, group })";
 const STATES = JOB_STATES.map((state) => `"${state}"`).join(", ");
@@ -75,7 +73,6 @@ export class JobAdmin<Data> {
   readonly #parse: Parse<Data>;
   readonly #timeoutMs: number;
   readonly #knownGroups = new Set<string>();
-  #hasWarned = false;
 
   constructor(cluster: Cluster, topic: string, group: NamedGroup, parse: Parse<Data>, timeoutMs: number) {
     this.#cluster = cluster;
@@ -97,10 +94,8 @@ export class JobAdmin<Data> {
   getJobCounts(options: GroupOptions, extra: Extra): Promise<JobCounts> {
     const named = this.groupOf("getJobCounts({ group })", options, [], extra);
     return this.run(async () => {
-      const warnings: string[] = [];
-      const { topic, group } = await this.#queueOrDefault(named, (warning) => warnings.push(warning));
-      const counts = await queueCounts(this.#cluster, topic, group);
-      return warnings.length === 0 ? counts : { ...counts, warnings: [...(counts.warnings ?? []), ...warnings] };
+      const { topic, group } = await this.queue(named);
+      return queueCounts(this.#cluster, topic, group);
     });
   }
 
@@ -157,7 +152,7 @@ export class JobAdmin<Data> {
   retryCanceler(id: string, options: GroupOptions, extra: Extra): () => Promise<boolean> {
     const named = this.groupOf("cancel(id, { group })", options, [], extra);
     checkJobId("the id of a job", id);
-    return () => this.run(async () => cancelRetries(this.#cluster, await this.#queueOrDefault(named), id));
+    return () => this.run(() => this.#cancelRetries(named, id));
   }
 
   /** Checks the arguments of `remove`, and returns the function that applies it. */
@@ -190,7 +185,7 @@ export class JobAdmin<Data> {
       throw invalid("onMissingPartitions", "a function", onMissingPartitions);
     const limit = limitOf(options) ?? DEAD_LETTERS_DEFAULT;
     return this.run(async () => {
-      const queue = await this.#queueOrDefault(named);
+      const queue = await this.queue(named);
       const { letters, missingPartitions } = await readOldestDeadLetters(this.#cluster, queue, limit);
       if (missingPartitions !== undefined) onMissingPartitions(missingPartitions);
       else if (letters.length === 0) await checkGroupExists(this.#cluster, queue);
@@ -203,7 +198,7 @@ export class JobAdmin<Data> {
     // An id that is missing by mistake must not send back every dead letter.
     const id = "id" in options ? checkText("id", options.id) : undefined;
     const limit = limitOf(options);
-    const { topic, group } = await this.#queueOrDefault(named);
+    const { topic, group } = await this.run(() => this.queue(named));
     return redrive(this.#cluster, topic, group, { id, limit });
   }
 
@@ -225,11 +220,6 @@ export class JobAdmin<Data> {
   isPaused(options: GroupOptions, extra: Extra): Promise<boolean> {
     const named = this.groupOf("isPaused({ group })", options, [], extra);
     return this.run(async () => isQueuePaused(this.#cluster, await this.queue(named)));
-  }
-
-  /** Resolves with 0 if the topic is missing, or if the client may not describe it. */
-  countPartitions(): Promise<number> {
-    return this.run(async () => (await this.#cluster.describe([this.#topic])).topics[0]?.partitions.length ?? 0);
   }
 
   /** With a mistyped group, a call would miss the waiting jobs, and a removal would still remove the delayed ones. */
@@ -265,18 +255,13 @@ export class JobAdmin<Data> {
     return { topic: this.#topic, group: named ?? (await this.#choice.choose()) };
   }
 
-  /** For `add`, and for the other calls that succeed whichever groups the topic has. */
-  async #queueOrDefault(
-    named: NamedGroup,
-    onWarning: (warning: string) => void = (warning) => this.#warnOnce(warning),
-  ): Promise<QueueName> {
-    const timeoutMs = Math.min(CHOICE_TIMEOUT_MS, Math.ceil(this.#timeoutMs / 4));
-    return { topic: this.#topic, group: named ?? (await this.#choice.chooseOrWarn(timeoutMs, onWarning)) };
-  }
-
-  #warnOnce(warning: string): void {
-    if (!this.#hasWarned) warn(warning);
-    this.#hasWarned = true;
+  /** The group matters only if the job has a retry, so that a producer need not name one to cancel or replace jobs. */
+  async #cancelRetries(named: NamedGroup, id: string): Promise<boolean> {
+    const groups = named === null ? await this.#choice.candidates() : [named];
+    const retriesIn = (group: string) =>
+      Array.fromAsync(readStoredJobs(this.#cluster, { topic: this.#topic, group }, id, false));
+    if (groups.length > 1 && (await Promise.all(groups.map(retriesIn))).flat().length === 0) return false;
+    return cancelRetries(this.#cluster, await this.queue(named), id);
   }
 
   #runIfCreated<Result>(empty: Result, request: () => Promise<Result>): Promise<Result> {

@@ -1,8 +1,16 @@
-/** BullMQ's `removeOnComplete` and `removeOnFail`, which here decide only when a `jobId` is free again. */
-import { type ConsumedRecord, jobIdRelease, type SentRecord } from "@chronik/client";
+/**
+ * Which ids a job may have, and how long they are taken: until the job has finished, and then for the queue's window or
+ * for the time that BullMQ's `removeOnComplete` and `removeOnFail` set.
+ */
+import { type ConsumedRecord, fixedKeepMs, isGeneratedId, jobIdRelease, type SentRecord } from "@chronik/client";
 import type { RecordHeader } from "@chronik/kafka-protocol";
-import { SCHEDULE_HEADERS, SCHEDULE_LIMITS, UNTIL_FINISHED_MS } from "@chronik/kafka-protocol/internal";
-import { invalid, isRecord } from "./arguments.ts";
+import {
+  parseKeepIdTimes,
+  SCHEDULE_HEADERS,
+  SCHEDULE_LIMITS,
+  UNTIL_FINISHED_MS,
+} from "@chronik/kafka-protocol/internal";
+import { checkId, invalid, isRecord } from "./arguments.ts";
 import { header, QUEUE_HEADERS } from "./headers.ts";
 import { retryHeader } from "./job.ts";
 import { checkOptionNames } from "./option-names.ts";
@@ -11,6 +19,14 @@ import type { JobOptions, RemovalOption } from "./types.ts";
 const CHOICES =
   "true to free the id at once, { age: seconds } to keep it that long, or false to keep it for deduplicationWindow";
 
+/** Checks the id that the caller has chosen for a new job. @throws TypeError */
+export function checkOwnJobId(value: unknown): string {
+  const id = checkId("jobId", value);
+  if (!isGeneratedId(id)) return id;
+  const problem = `jobId ${JSON.stringify(id)} has the form of an id that the queue generates, so it could name two jobs`;
+  throw new TypeError(`${problem}; add a prefix, as in ${JSON.stringify(`job-${id}`)}`);
+}
+
 /**
  * Returns the headers that say how long a `jobId` is taken.
  *
@@ -18,20 +34,27 @@ const CHOICES =
  * @throws TypeError
  */
 export function jobIdHeaders({ removeOnComplete, removeOnFail }: JobOptions, windowMs: number): RecordHeader[] {
-  if ((removeOnComplete ?? removeOnFail ?? null) === null) return [header(SCHEDULE_HEADERS.dedupMs, windowMs)];
-  const keepMs = [keepMsOf("removeOnComplete", removeOnComplete), keepMsOf("removeOnFail", removeOnFail)];
-  // Zero also means that the job is removed, which a window of zero must not imply.
-  const text = keepMs.map((ms) => ms ?? Math.max(1, windowMs)).join(",");
-  return [header(SCHEDULE_HEADERS.dedupMs, UNTIL_FINISHED_MS), header(QUEUE_HEADERS.keepIdMs, text)];
+  const completedMs = keepMsOf("removeOnComplete", removeOnComplete) ?? windowMs;
+  // Zero also means that the dead job is removed, which a window of zero must not imply.
+  const failedMs = keepMsOf("removeOnFail", removeOnFail) ?? Math.max(1, windowMs);
+  return [
+    header(SCHEDULE_HEADERS.dedupMs, UNTIL_FINISHED_MS),
+    header(QUEUE_HEADERS.keepIdMs, `${completedMs},${failedMs}`),
+  ];
 }
 
 /** Returns the record that frees the `jobId` of a finished job, or null if the job does not hold it until then. */
 export function toJobIdRelease(record: ConsumedRecord, jobId: string, hasFailed: boolean): SentRecord | null {
   const version = retryHeader(record, QUEUE_HEADERS.idVersion);
-  const [, ofSuccess, ofFailure] = /^(\d+),(\d+)$/.exec(retryHeader(record, QUEUE_HEADERS.keepIdMs) ?? "") ?? [];
-  // A redriven job has no version, and changes the time for which its failure has kept the id, if it has.
-  if (version === null && (ofFailure ?? "0") === "0") return null;
-  return jobIdRelease(jobId, version, Number((hasFailed ? ofFailure : ofSuccess) ?? 0));
+  const { completedMs = 0, failedMs = 0 } = parseKeepIdTimes(retryHeader(record, QUEUE_HEADERS.keepIdMs)) ?? {};
+  // A job that was redriven without taking its id has no version, and changes only an id that is taken for a time.
+  if (version === null && failedMs === 0) return null;
+  return jobIdRelease(jobId, version, hasFailed ? failedMs : completedMs);
+}
+
+/** Whether the broker keeps the job's id as long as its worker would, so that the worker needs no permission. */
+export function canLeaveIdToBroker(record: ConsumedRecord): boolean {
+  return fixedKeepMs(record.headers) !== null;
 }
 
 /** Returns null if BullMQ would keep the job without a limit. */

@@ -7,7 +7,7 @@ import { SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/inter
 import { checkDuration, checkId, checkText, invalid, isRecord } from "./arguments.ts";
 import { checkDeduplicationId, parseDeduplication } from "./deduplication.ts";
 import { header, QUEUE_HEADERS, RESERVED_HEADERS } from "./headers.ts";
-import { jobIdHeaders } from "./job-id.ts";
+import { checkOwnJobId, jobIdHeaders } from "./job-id.ts";
 import { attemptsOf, backoffOf, checkRunAt, delayOf } from "./job-options.ts";
 import { checkOptionNames } from "./option-names.ts";
 import type { DefaultJobOptions, JobOptions, ScheduleRule } from "./types.ts";
@@ -90,7 +90,7 @@ function toJobRecord({ key, headers, bytes }: Content, options: JobOptions, dedu
     const schedulingFeature = backoffOf(options.backoff)?.delay ? "the backoff of a job" : null;
     return { key, value: bytes, headers, scheduledId: null, schedulingFeature };
   }
-  const scheduledId = jobId === undefined ? randomUUID() : checkId("jobId", jobId);
+  const scheduledId = jobId === undefined ? randomUUID() : checkOwnJobId(jobId);
   headers.push(due ?? header(SCHEDULE_HEADERS.delayMs, 0), header(SCHEDULE_HEADERS.jobId, scheduledId));
   if (jobId !== undefined) headers.push(...jobIdHeaders(options, dedupMs), REPORT_IGNORED);
   const schedulingFeature = runAt !== undefined ? "runAt" : delay ? "delay" : "jobId";

@@ -13,7 +13,6 @@ import {
 import { checkName, connect, publicError, withBrokersAdvice } from "./connect.ts";
 import { QueueError } from "./errors.ts";
 import { FirstWrite } from "./first-write.ts";
-import { GeneratedIds } from "./generated-ids.ts";
 import type {
   DeadLetter,
   DeadLetterOptions,
@@ -95,7 +94,6 @@ export class Queue<Data = unknown, Result = unknown> {
   readonly #cluster: Cluster;
   readonly #writer: JobWriter;
   readonly #gate = new WriteGate();
-  readonly #generatedIds: GeneratedIds;
   readonly #replacements: Replacements;
   readonly #firstWrite: FirstWrite;
   readonly #exclusive: Exclusive;
@@ -146,7 +144,6 @@ export class Queue<Data = unknown, Result = unknown> {
     this.#warnOfRisks = riskReporterFor(options, topic);
     this.#firstWrite = new FirstWrite(() => this.#prepare(), this.#timeoutMs);
     this.#writer = new JobWriter(this.#cluster, topic, { compression, firstWrite: this.#firstWrite, ...limits });
-    this.#generatedIds = new GeneratedIds(topic, () => this.#onceCreated(() => this.#admin.countPartitions()));
     this.#replacements = new Replacements(
       (records) => this.#send(records),
       (id) => this.#admin.retryCanceler(id, {}, [])(),
@@ -638,9 +635,7 @@ export class Queue<Data = unknown, Result = unknown> {
   }
 
   #send(records: readonly JobRecord[]): Promise<RecordPosition[]> {
-    const idCheck = this.#generatedIds.check(records);
-    const topicCheck = records.some(keepsOutcome) ? this.#outcomes.checkTopic() : null;
-    const check = idCheck && topicCheck ? Promise.all([idCheck, topicCheck]) : (idCheck ?? topicCheck);
+    const check = records.some(keepsOutcome) ? this.#outcomes.checkTopic() : null;
     return this.#gate.pass(check, () => this.#writer.write(records));
   }
 

@@ -1,4 +1,4 @@
-import { Cluster, readConfigs } from "@chronik/client";
+import { Cluster, RecordSender, readConfigs } from "@chronik/client";
 import {
   type ConnectionOptions,
   type Handler,
@@ -49,6 +49,16 @@ export function openQueue<Data>(topic: string, options: QueueOptions<Data>): Que
   const queue = new Queue(topic, options);
   onTestFinished(() => queue.close(true));
   return queue;
+}
+
+/** Adds a job as another producer does. The names of the headers lack the prefix `chronik-`. */
+export function addByHeaders(kafka: RunningNode, topic: string, data: unknown, fields: object): Promise<unknown> {
+  const headers = Object.entries(fields).map(([name, text]) => ({
+    key: `chronik-${name}`,
+    value: Buffer.from(`${text}`),
+  }));
+  const record = { key: null, value: Buffer.from(JSON.stringify(data)), headers };
+  return new RecordSender(adminOf(kafka), topic, "none").send(record);
 }
 
 export interface ObservedWorker<Data> {

@@ -5,16 +5,7 @@ import { awaitConfigs, changeConfigs } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import {
-  adminOf,
-  captureWarnings,
-  FAST,
-  manualHandler,
-  numberedJobs,
-  openQueue,
-  openWorker,
-  until,
-} from "./fixture.ts";
+import { adminOf, FAST, manualHandler, numberedJobs, openQueue, openWorker, until } from "./fixture.ts";
 
 let kafka: RunningNode;
 let brokers: string[];
@@ -262,7 +253,6 @@ it("uses the only group of the topic if the queue names none", async () => {
 
 it("names the groups of the topic if the queue names none of several", async () => {
   for (const group of ["one", "two"]) await openQueue("several", { brokers, group }).add(1);
-  const warnings = captureWarnings();
   const queue = openQueue("several", { brokers });
   const problem = "topic several has several share groups; choose one with the option group: one, two";
   await expect(queue.getJob("a")).rejects.toThrow(problem);
@@ -270,11 +260,16 @@ it("names the groups of the topic if the queue names none of several", async () 
   await expect(queue.promote("a")).rejects.toThrow(problem);
   await expect(queue.discardDeadLetters({ all: true })).rejects.toThrow(problem);
   await expect(queue.pause()).rejects.toThrow(problem);
-  expect(await queue.getJobCounts()).toMatchObject({ waiting: 2, warnings: [expect.stringContaining(problem)] });
-  expect([await queue.cancel("a"), await queue.getDeadLetters()]).toEqual([false, []]);
-  expect(await queue.redrive()).toMatchObject({ sent: 0 });
-  expect(warnings).toEqual([expect.stringContaining(problem)]);
+  await expect(queue.getJobCounts()).rejects.toThrow(problem);
+  await expect(queue.getDeadLetters()).rejects.toThrow(problem);
+  await expect(queue.redrive()).rejects.toThrow(problem);
+  expect(await queue.cancel("a")).toBe(false);
   expect(await queue.getJob("0:0", { group: "two" })).toMatchObject({ state: "waiting" });
+  await queue.add(2, { jobId: "a", backoff: DAY_MS });
+  const { failed } = openWorker("several", ({ data }) => data === 2 && Promise.reject(data), { brokers, group: "one" });
+  await until(() => failed.length === 1);
+  await expect(queue.cancel("a")).rejects.toThrow(problem);
+  expect(await queue.cancel("a", { group: "one" })).toBe(true);
 });
 
 it("resumes the default group that was paused before it read the topic", async () => {

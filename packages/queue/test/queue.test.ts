@@ -6,16 +6,7 @@ import { Cluster, readConfigs } from "@chronik/client";
 import { UnrecoverableError } from "@chronik/queue";
 import { readmeExample } from "@chronik/testkit/readme-example";
 import { expect, it, onTestFinished, vi } from "vitest";
-import {
-  captureWarnings,
-  numberedJobs,
-  openNode,
-  openQueue,
-  openWorker,
-  ownConfigs,
-  roundTrip,
-  until,
-} from "./fixture.ts";
+import { numberedJobs, openNode, openQueue, openWorker, ownConfigs, roundTrip, until } from "./fixture.ts";
 
 it.for(["none", "gzip", "snappy", "lz4", "zstd"] as const)("sends and receives jobs with %s", async (compression) => {
   const { brokers } = await openNode();
@@ -52,27 +43,24 @@ it("spreads jobs over the partitions, and sends them before it closes", async ()
   await expect(queue.add(1)).rejects.toThrow("queue jobs is closed");
 });
 
-it("rejects a jobId that it can also generate if the job keeps its outcome, and otherwise warns once", async () => {
-  const warnings = captureWarnings();
-  const { brokers } = await openNode({ configs: { "num.partitions": 3 } });
-  const queue = openQueue("jobs", { brokers, group: "jobs" });
-  const problem = 'jobId "2:0" can collide with the ids <partition>:<offset> that queue jobs generates';
-  const error = new TypeError(`${problem}; add a prefix, as in "job-2:0"`);
-  // The first call creates the topic, and the later ones know its partitions.
-  await expect(queue.add(1, { jobId: "2:0", keepOutcome: true })).rejects.toThrow(error);
-  await expect(queue.addBulk([{ data: 1 }, { data: 1, jobId: "2:0", keepOutcome: true }])).rejects.toThrow(error);
+it("rejects a jobId that has the form of a generated id", async () => {
+  const queue = openQueue("jobs", { brokers: (await openNode()).brokers });
+  await queue.setup();
+  for (const jobId of ["0:0", "42:1002", "dead-0-12", "dedup:3:a", "unnamed:1:2", `retry:${"a".repeat(32)}`]) {
+    const problem = `jobId "${jobId}" has the form of an id that the queue generates, so it could name two jobs`;
+    const error = new TypeError(`${problem}; add a prefix, as in "job-${jobId}"`);
+    await expect(queue.add(1, { jobId })).rejects.toThrow(error);
+    await expect(queue.addBulk([{ data: 1 }, { data: 1, jobId }])).rejects.toThrow(error);
+  }
   expect(await queue.getJobCounts()).toMatchObject({ waiting: 0, delayed: 0 });
-  const allowed = ["3:0", "42:1002", "00:0", "0:01", "0:0:0", "a0:0", "0"];
+  const allowed = ["00:0", "0:01", "0:0:0", "a0:0", "0", "dead-end", "dedup:a", "retry:order-1"];
   const added = await queue.addBulk(allowed.map((jobId) => ({ data: 1, jobId })));
   expect(added.map(({ id }) => id)).toEqual(allowed);
-  expect(warnings).toEqual([]);
-  for (const jobId of ["2:0", "1:7"]) expect(await queue.add(1, { jobId })).toMatchObject({ id: jobId });
-  expect(warnings).toEqual([error.message]);
 });
 
-it("keeps the order of calls while it checks a jobId", async () => {
+it("keeps the order of calls while it checks the outcome topic", async () => {
   const queue = openQueue("jobs", { brokers: (await openNode()).brokers });
-  const calls = [queue.add(1, { jobId: "42:1002", delay: 60_000 }), queue.cancel("42:1002")];
+  const calls = [queue.add(1, { jobId: "a", delay: 60_000, keepOutcome: true }), queue.cancel("a")];
   expect(await Promise.all(calls)).toMatchObject([{ deduplicated: false }, true]);
 });
 

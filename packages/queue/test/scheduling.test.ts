@@ -38,15 +38,19 @@ it("delivers jobs when they are due, except a canceled one", async () => {
   });
 });
 
-it("ignores a job whose id is taken, until the window has passed", async () => {
+it("ignores a job whose id is taken, until the holder has finished and the window has passed", async () => {
   const { kafka, queue, values } = await openScheduledQueue({ deduplicationWindow: HOUR_MS });
   const add = async (data: number) => (await queue.add(data, { jobId: "a" })).deduplicated;
   kafka.dropNextResponse("Produce");
   expect(await Promise.all([add(1), add(2)])).toEqual([false, true]);
   await kafka.untilRecords("jobs", 1, WAIT);
+  await kafka.advanceTime(DAY_MS);
+  expect(await add(2)).toBe(true);
+  const { completed } = openWorker("jobs", () => {}, { brokers: kafka.brokers });
+  await until(() => completed.length === 1);
   await kafka.advanceTime(HOUR_MS - 60_000);
   expect(await add(3)).toBe(true);
-  await kafka.advanceTime(60_000);
+  await kafka.advanceTime(60_001);
   expect(await add(4)).toBe(false);
   await kafka.untilRecords("jobs", 2, WAIT);
   expect(await values()).toEqual([1, 4]);

@@ -8,7 +8,7 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startNode } from "@chronik/server";
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { FAST, openNode, openQueue, openWorker, until, WAIT } from "./fixture.ts";
+import { addByHeaders, FAST, openNode, openQueue, openWorker, until, WAIT } from "./fixture.ts";
 
 let kafka: RunningNode;
 let brokers: string[];
@@ -214,7 +214,7 @@ it("gives the jobs of a dead-letter topic distinct ids", async () => {
 it("keeps a jobId that looks like a position for a worker of the dead-letter topic", async () => {
   const queue = openQueue("kept", { brokers });
   await queue.setup();
-  await queue.add(1, { jobId: "42:1002", attempts: 3, backoff: 1 });
+  await addByHeaders(kafka, "kept", 1, { "job-id": "42:1002", attempts: 3, backoff: '{"type":"fixed","delay":1}' });
   openWorker("kept", fail, { brokers });
   const { completed } = openWorker("dlq.kept", () => {}, { brokers });
   await until(() => completed.length === 1);

@@ -1,8 +1,14 @@
 /** Reschedules and cancels delayed jobs, by writing to the queue's schedule topic. */
 
 import { nodeClock } from "@chronik/common";
-import type { RecordHeader } from "@chronik/kafka-protocol";
-import { parseDedupJobId, SCHEDULE_HEADERS, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
+import type { DecodedRecord, RecordHeader } from "@chronik/kafka-protocol";
+import {
+  parseDedupJobId,
+  parseKeepIdTimes,
+  SCHEDULE_HEADERS,
+  SCHEDULE_LIMITS,
+  UNTIL_FINISHED_MS,
+} from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
 import { RecordSender, type SentRecord } from "../records/record-sender.ts";
@@ -11,12 +17,15 @@ import { jobIdIn, textOf } from "./dead-letter-headers.ts";
 import { headersOf, isUnnamedId, readStoredJobs, type StoredJob } from "./delayed-jobs.ts";
 import { isDenied, unlessDenied } from "./inspection.ts";
 import { checkJobId } from "./job-entry.ts";
+import { fixedKeepMs, idVersionIn } from "./job-ids.ts";
 import { QUEUE_HEADERS, type QueueName, scheduleTopicOf } from "./names.ts";
 import { readScheduler } from "./schedules.ts";
 
 /** A delay from now, or a time in milliseconds since the Unix epoch. */
 export type DueTime =
   { readonly delayMs: number; readonly atMs?: undefined } | { readonly atMs: number; readonly delayMs?: undefined };
+
+type Letter = Pick<DecodedRecord, "headers" | "timestamp">;
 
 /** How often a job is read again because another client has replaced it meanwhile. */
 const ATTEMPTS_MAX = 5;
@@ -72,8 +81,8 @@ export async function cancelRetries(cluster: Cluster, queue: QueueName, id: stri
 }
 
 /**
- * Frees the ids that dead jobs still hold, if the client may write to the schedule topic. A `jobId` is freed only if
- * its job has `removeOnComplete` or `removeOnFail`.
+ * Frees the ids that dead jobs still hold, if the client may write to the schedule topic. A `jobId` stays taken if
+ * its job keeps it for a fixed time.
  *
  * @param includesDeduplication Whether to free deduplication ids too.
  * @throws ClientError
@@ -81,21 +90,28 @@ export async function cancelRetries(cluster: Cluster, queue: QueueName, id: stri
 export async function freeIdsOfDeadJobs(
   cluster: Cluster,
   queue: QueueName,
-  letters: readonly { readonly headers: readonly RecordHeader[]; readonly timestamp: number }[],
+  letters: readonly Letter[],
   includesDeduplication: boolean,
 ): Promise<void> {
   const records = letters.flatMap(({ headers, timestamp }) => {
     const id = jobIdIn(headers);
     if (id === null) return [];
-    const keepMs = textOf(headers, QUEUE_HEADERS.keepIdMs)?.split(",")[1];
-    if (keepMs === undefined) return includesDeduplication ? freeingRecords(id) : [];
-    // Once the time for which the failure keeps the id is over, a later job may hold it.
-    const isKept = keepMs !== "0" && nodeClock.nowMs() < timestamp + Number(keepMs);
-    return isKept ? [jobIdRelease(id, null, 0)] : [];
+    if (textOf(headers, QUEUE_HEADERS.keepIdMs) === null) return includesDeduplication ? freeingRecords(id) : [];
+    return fixedKeepMs(headers) === null ? deadJobIdReleases(id, { headers, timestamp }) : [];
   });
   // An ordinary topic with the schedule topic's name would accept the records.
   if (records.length === 0 || (await unlessDenied(readScheduler(cluster, queue.topic))) === null) return;
   await unlessDenied(write(cluster, queue, records));
+}
+
+/** Returns the records that free the `jobId` of a dead job, unless a later job may have taken it. */
+export function deadJobIdReleases(id: string, { headers, timestamp }: Letter): SentRecord[] {
+  const { failedMs = 0 } = parseKeepIdTimes(textOf(headers, QUEUE_HEADERS.keepIdMs)) ?? {};
+  // Once the time for which the failure keeps the id is over, a later job may hold it.
+  const isKept = failedMs > 0 && nodeClock.nowMs() < timestamp + failedMs;
+  // The job still holds its id if its worker has not freed it, for example after a crash.
+  const version = idVersionIn(headers);
+  return [...(version === null ? [] : [jobIdRelease(id, version, 0)]), ...(isKept ? [jobIdRelease(id, null, 0)] : [])];
 }
 
 async function cancel(cluster: Cluster, queue: QueueName, id: string, storedIds: readonly string[]): Promise<boolean> {
@@ -111,8 +127,9 @@ async function findReleases(cluster: Cluster, queue: QueueName, id: string): Pro
   const releases = freeingRecords(id);
   const read = async () => {
     for await (const job of readStoredJobs(cluster, queue, id, true)) {
-      const version = textOf(headersOf(job), QUEUE_HEADERS.idVersion);
-      if (version !== null) releases.push(jobIdRelease(id, version, 0));
+      const headers = headersOf(job);
+      const version = idVersionIn(headers);
+      if (version !== null) releases.push(jobIdRelease(id, version, fixedKeepMs(headers) ?? 0));
     }
   };
   await unlessDenied(read());
@@ -192,6 +209,13 @@ function rescheduleRecord(job: StoredJob, dueHeader: RecordHeader): SentRecord {
     header(SCHEDULE_HEADERS.report, "true"),
   ];
   return { key: job.key, value: job.value, headers };
+}
+
+/** Returns the record that adds a job now unless its id is taken, and holds the id until the job has finished. */
+export function holdingRecord(id: string, { key, value, headers }: SentRecord): SentRecord {
+  const { jobId, delayMs, dedupMs, report } = SCHEDULE_HEADERS;
+  const added = [header(jobId, id), header(delayMs, 0), header(dedupMs, UNTIL_FINISHED_MS), header(report, "true")];
+  return { key, value, headers: [...headers.filter(({ key: name }) => !REPLACED_HEADERS.has(name)), ...added] };
 }
 
 export function cancelRecord(storedId: string): SentRecord {

@@ -15,6 +15,7 @@ import { checkComplete, PartialRead, type PartialResult } from "./partial-read.t
 import { readGroupConfigs } from "./queue-configs.ts";
 import { memoryOf } from "./record-pages.ts";
 import { addProgress } from "./redrive-progress.ts";
+import { RedrivenIds } from "./redriven-ids.ts";
 import { mayBeCompacted, withGzipFallback } from "./rewrite-job.ts";
 
 export interface RedriveOptions {
@@ -105,6 +106,7 @@ class Redrive {
   readonly #partitions: PartialRead;
   readonly #plain: RecordSender;
   readonly #compressed: RecordSender;
+  readonly #ids: RedrivenIds;
   /** The dead letters that the queue's topic does not accept. They must not block the others. */
   readonly #rejections: { readonly id: string; readonly error: ClientError }[] = [];
   #mayCommit = false;
@@ -116,6 +118,7 @@ class Redrive {
     this.#partitions = partitions;
     this.#plain = new RecordSender(cluster, topic, "none", { createsTopic: false });
     this.#compressed = new RecordSender(cluster, topic, "gzip", { createsTopic: false });
+    this.#ids = new RedrivenIds(cluster, { topic, group });
   }
 
   /** @throws ClientError if the queue rejected a dead letter. */
@@ -198,9 +201,11 @@ class Redrive {
       this.#held++;
       return false;
     }
-    await withGzipFallback(record, (compression) =>
-      (compression === "none" ? this.#plain : this.#compressed).send(record),
-    );
+    if (!(await this.#ids.send(letter, record))) {
+      await withGzipFallback(record, (compression) =>
+        (compression === "none" ? this.#plain : this.#compressed).send(record),
+      );
+    }
     this.sent++;
     return true;
   }

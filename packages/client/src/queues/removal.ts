@@ -1,7 +1,7 @@
 /** The steps that removing one job and draining a queue have in common. */
 
 import { errorCodes, type RecordHeader } from "@chronik/kafka-protocol";
-import { initializeShareState, RETRY_HEADERS, removeJobs, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
+import { initializeShareState, removeJobs, SCHEDULE_LIMITS } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
 import type { SentRecord } from "../records/record-sender.ts";
@@ -9,9 +9,9 @@ import { LATEST, offsetsOnLeader } from "../topics/offsets.ts";
 import { findLeaders } from "../topics/partitions.ts";
 import { findDeniedTopic } from "../topics/permissions.ts";
 import { requireSupport } from "../unsupported.ts";
-import { textOf } from "./dead-letter-headers.ts";
 import { freeingRecords, jobIdRelease, writeChanges } from "./delayed-job-changes.ts";
 import { readSoon, unlessDenied } from "./inspection.ts";
+import { idVersionIn } from "./job-ids.ts";
 import { type QueueName, scheduleTopicOf } from "./names.ts";
 import { readGroupConfigs } from "./queue-configs.ts";
 import { readStartOffsets } from "./queue-counts.ts";
@@ -105,8 +105,7 @@ export async function freeIds(cluster: Cluster, queue: QueueName, jobs: readonly
   const records = jobs.flatMap(({ id, headers }): SentRecord[] => {
     if (Buffer.byteLength(id) > SCHEDULE_LIMITS.idBytesMax) return [];
     const ofDeduplication = freeingRecords(id);
-    const version = textOf(headers, RETRY_HEADERS.idVersion)?.match(/^\d{1,15}$/)?.[0] ?? null;
-    return ofDeduplication.length > 0 ? ofDeduplication : [jobIdRelease(id, version, 0)];
+    return ofDeduplication.length > 0 ? ofDeduplication : [jobIdRelease(id, idVersionIn(headers), 0)];
   });
   // An ordinary topic with the schedule topic's name would accept the records.
   if (records.length === 0 || (await unlessDenied(readScheduler(cluster, queue.topic))) === null) return;
