@@ -84,6 +84,7 @@ export { isDiskLow } from "./low-disk.ts";
 export * from "./mirror/mirror.ts";
 export { readHealth, readNodeReport } from "./node-report.ts";
 // Job queues.
+export { checkUnambiguous } from "./queues/ambiguous-ids.ts";
 export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
 export { checkLimit } from "./queues/dead-letter-log.ts";
 export {
@@ -199,6 +200,7 @@ export {
   type TopicPartition,
   topicExists,
 } from "./topics/partitions.ts";
+export { findDeniedTopic } from "./topics/permissions.ts";
 export * from "./topics/protection.ts";
 export { type ReplicaSizes, readReplicaSizes, readReplicasOn } from "./topics/replica-sizes.ts";
 export { addTopics, removeTopics } from "./topics/topic-changes.ts";

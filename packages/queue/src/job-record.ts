@@ -24,8 +24,6 @@ export interface JobRecord extends SentRecord {
   readonly isReplacing?: boolean;
   /** Set if the job keeps its outcome. */
   readonly runId?: string;
-  /** Whether earlier jobs may have had the same id and kept their outcomes. */
-  readonly claimsId?: boolean;
 }
 
 /** The parts of a record that reach the worker. */
@@ -71,7 +69,7 @@ export function jobRecord(value: string | Uint8Array, options: JobOptions, dedup
   if (!keepsOutcome(options)) return toJobRecord(contentOf(value, options, null), options, dedupMs);
   const runId = options.deduplication ? ONLY_RUN : randomUUID();
   const record = toJobRecord(contentOf(value, options, runId), options, dedupMs);
-  return { ...record, runId, claimsId: options.jobId !== undefined };
+  return { ...record, runId };
 }
 
 function toJobRecord({ key, headers, bytes }: Content, options: JobOptions, dedupMs: number): JobRecord {

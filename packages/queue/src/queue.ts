@@ -34,6 +34,7 @@ import { JobAdmin } from "./job-admin.ts";
 import { cancelRecord, freeingRecord, type JobRecord, jobRecord, scheduleRecord, withDefaults } from "./job-record.ts";
 import { JobWriter } from "./job-writer.ts";
 import { checkOptionNames, DEFAULT_JOB_OPTIONS, JOB_OPTIONS, SCHEDULE_OPTIONS } from "./option-names.ts";
+import { keepsOutcome, OutcomeClaims } from "./outcomes/outcome-claims.ts";
 import { Outcomes } from "./outcomes/outcomes.ts";
 import type { JobOutcome, JobStatus, WaitOptions } from "./outcomes/types.ts";
 import {
@@ -102,6 +103,7 @@ export class Queue<Data = unknown, Result = unknown> {
   readonly #serialize: (data: Data) => string | Uint8Array;
   readonly #admin: JobAdmin<Data>;
   readonly #outcomes: Outcomes<Result>;
+  readonly #claims: OutcomeClaims;
   readonly #defaults: DefaultJobOptions | undefined;
   readonly #deduplicationMs: number;
   readonly #timeoutMs: number;
@@ -139,6 +141,7 @@ export class Queue<Data = unknown, Result = unknown> {
     this.#hasGroup = options.group !== undefined;
     this.#admin = new JobAdmin(this.#cluster, topic, this.#hasGroup ? group : null, parse, this.#timeoutMs);
     this.#outcomes = new Outcomes(this.#cluster, topic, this.#admin, this.#timeoutMs);
+    this.#claims = new OutcomeClaims(this.#cluster, topic, this.#timeoutMs);
     this.#skipsExisting = Reflect.get(options, "fromBeginning") === false;
     this.#exclusive = exclusiveFor(options, topic);
     this.#warnOfRisks = riskReporterFor(options, topic);
@@ -626,16 +629,18 @@ export class Queue<Data = unknown, Result = unknown> {
   }
 
   #write(records: readonly JobRecord[]): Promise<RecordPosition[]> {
-    if (!records.some(keepsOutcome)) return this.#replacements.write(records);
+    if (!records.some(({ jobId }) => jobId !== undefined)) return this.#replacements.write(records);
     return this.#replacements.write(records).then(async (positions) => {
-      const added = records.filter(({ claimsId }, at) => claimsId && !positions[at]!.isIgnored);
-      await Promise.all(added.map(({ scheduledId, runId }) => this.#outcomes.claim(scheduledId!, runId!)));
+      const added = records.filter(({ jobId }, at) => jobId !== undefined && !positions[at]!.isIgnored);
+      if (added.length > 0) await this.#claims.claim(added);
       return positions;
     });
   }
 
   #send(records: readonly JobRecord[]): Promise<RecordPosition[]> {
-    const check = records.some(keepsOutcome) ? this.#outcomes.checkTopic() : null;
+    const claimCheck = this.#claims.check(records);
+    const topicCheck = records.some(keepsOutcome) ? this.#outcomes.checkTopic() : null;
+    const check = claimCheck && topicCheck ? Promise.all([claimCheck, topicCheck]) : (claimCheck ?? topicCheck);
     return this.#gate.pass(check, () => this.#writer.write(records));
   }
 
@@ -700,10 +705,6 @@ function checkDefaults(defaults: DefaultJobOptions): DefaultJobOptions {
   checkOptionNames("defaultJobOptions", defaults, DEFAULT_JOB_OPTIONS);
   jobRecord("", defaults, 0);
   return withDefaults({}, defaults);
-}
-
-function keepsOutcome({ runId }: JobRecord): boolean {
-  return runId !== undefined;
 }
 
 function toAddedJob({ scheduledId, runId }: JobRecord, position: RecordPosition): AddedJob {

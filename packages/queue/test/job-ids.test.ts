@@ -1,9 +1,9 @@
 /** Tests that an id names one job, stays taken until that job has finished, and yields no other job's outcome. */
-import { type AclOperation, addAcls } from "@chronik/client";
+import { type AclOperation, addAcls, removeTopics, topicExists } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import type { RunningNode } from "@chronik/server";
 import { expect, it } from "vitest";
-import { adminOf, openNode, openQueue, openWorker, until } from "./fixture.ts";
+import { addByHeaders, adminOf, openNode, openQueue, openWorker, until } from "./fixture.ts";
 
 const HOUR = 3_600_000;
 const AUTHORIZER = {
@@ -73,4 +73,82 @@ it("lets a redriven job take its id again, and sends none back beside another jo
   expect([await queue.waitUntilFinished(newer), await queue.waitUntilFinished("single")]).toEqual(["newer", "only"]);
   expect(await queue.redrive()).toMatchObject({ sent: 1 });
   expect([await queue.waitUntilFinished(old!), await queue.waitUntilFinished(newer)]).toEqual(["old", "newer"]);
+});
+
+it.for(["waiting", "delayed"])(
+  "acts on no job if a %s job of another producer has the same position",
+  async (state) => {
+    const kafka = await openNode();
+    const queue = openQueue<string>("jobs", { brokers: kafka.brokers, group: "jobs" });
+    await queue.addBulk(["salary", "rent"].map((data) => ({ data, keepOutcome: true })));
+    // The job of the other producer arrives after the queue has read the backlog.
+    expect(await queue.getJob("0:1")).toMatchObject({ data: "rent" });
+    const [topic, fields] = state === "waiting" ? ["jobs", {}] : ["jobs.scheduled", { "delay-ms": HOUR }];
+    for (const id of ["0:1", "0:99"]) await addByHeaders(kafka, topic, "order", { "job-id": id, ...fields });
+    const problem = "the id 0:1 names several jobs of jobs";
+    for (const method of ["remove", "getJob", "getJobState", "waitUntilFinished"] as const) {
+      await expect(queue[method]("0:1")).rejects.toThrow(problem);
+    }
+    if (state === "delayed") await expect(queue.promote("0:1")).rejects.toThrow(problem);
+    expect([await queue.remove("0:0"), await queue.remove("0:99")]).toEqual([true, true]);
+    const { waiting, delayed } = await queue.getJobCounts();
+    expect(waiting + delayed!).toBe(2);
+  },
+);
+
+it("does not take a job of a recreated topic for the retry that has the same position", async () => {
+  const kafka = await openNode();
+  const options = { brokers: kafka.brokers, group: "jobs" };
+  const queue = openQueue<string>("jobs", options);
+  const { id } = await queue.add("old", { backoff: HOUR });
+  const { worker, failed } = openWorker("jobs", () => Promise.reject(new Error("no")), options);
+  await until(() => failed.length === 1);
+  await worker.close();
+  expect(await queue.getJob(id)).toMatchObject({ data: "old", state: "delayed" });
+  await removeTopics(adminOf(kafka), ["jobs"]);
+  expect(await openQueue("jobs", options).add("new")).toMatchObject({ id });
+  await expect(queue.remove(id)).rejects.toThrow("names several jobs");
+});
+
+it("hides an earlier outcome if a job without keepOutcome takes the id", async () => {
+  const kafka = await openNode();
+  const options = { brokers: kafka.brokers, defaultJobOptions: { removeOnComplete: true } };
+  const [plain, keeping] = [openQueue<number>("jobs", options), openQueue<number>("jobs", options)];
+  const { completed } = openWorker("jobs", ({ data }) => data, { brokers: kafka.brokers });
+  await plain.add(1, { jobId: "a" });
+  await until(() => completed.length === 1);
+  expect(await topicExists(adminOf(kafka), "jobs.outcomes")).toBe(false);
+  const kept = await keeping.add(2, { jobId: "a", keepOutcome: true });
+  expect(await keeping.waitUntilFinished("a")).toBe(2);
+  await plain.add(3, { jobId: "a" });
+  await until(() => completed.length === 3);
+  expect([await keeping.getOutcome("a"), await keeping.getJobState("a")]).toEqual([null, "unknown"]);
+  await expect(keeping.waitUntilFinished("a")).rejects.toMatchObject({ code: "NO_OUTCOME" });
+  expect(await keeping.waitUntilFinished(kept)).toBe(2);
+});
+
+it("writes nothing to an application's topic that has the name of the outcome topic", async () => {
+  const kafka = await openNode({ topics: ["jobs.outcomes"] });
+  await openQueue("jobs", { brokers: kafka.brokers }).add(1, { jobId: "a" });
+  expect(await kafka.records("jobs.outcomes")).toEqual([]);
+});
+
+it("needs a permission to hide outcomes only if the job keeps one or the outcome topic is visible", async () => {
+  const kafka = await openNode({ configs: AUTHORIZER });
+  const open = () => openQueue("jobs", { brokers: kafka.brokers, defaultJobOptions: { delay: HOUR } });
+  await open().setup({ outcomes: {} });
+  await allowOnly(kafka, "jobs.outcomes");
+  await open().add(1, { jobId: "hidden" });
+  const queue = open();
+  await expect(queue.add(1, { jobId: "kept", keepOutcome: true })).rejects.toThrow(
+    "needs Write on topic jobs.outcomes",
+  );
+  await allowOnly(kafka, "jobs.outcomes", "WRITE");
+  await queue.add(1, { jobId: "kept", keepOutcome: true });
+  await expect(queue.add(1, { jobId: "plain" })).rejects.toThrow("needs Write and DescribeConfigs");
+  await allowOnly(kafka, "jobs.outcomes", "DESCRIBE_CONFIGS");
+  await queue.add(1, { jobId: "plain" });
+  kafka.failNext("Produce", "POLICY_VIOLATION", { topic: "jobs.outcomes" });
+  await expect(queue.add(1, { jobId: "late" })).rejects.toThrow("job late of jobs was added, but an earlier outcome");
+  expect(await queue.getJobCounts()).toMatchObject({ delayed: 4 });
 });

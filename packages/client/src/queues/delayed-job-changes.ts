@@ -13,6 +13,7 @@ import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
 import { RecordSender, type SentRecord } from "../records/record-sender.ts";
 import { unlessUnsupported } from "../unsupported.ts";
+import { checkUnambiguous } from "./ambiguous-ids.ts";
 import { jobIdIn, textOf } from "./dead-letter-headers.ts";
 import { headersOf, isUnnamedId, readStoredJobs, type StoredJob } from "./delayed-jobs.ts";
 import { isDenied, unlessDenied } from "./inspection.ts";
@@ -164,6 +165,8 @@ async function findChangeable(
     }
     jobs.push(job);
   }
+  // Canceling needs no permission to read the jobs.
+  if (jobs.length > 0) await unlessDenied(checkUnambiguous(cluster, queue, id));
   return jobs;
 }
 

@@ -3,6 +3,7 @@
 import { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError } from "../cluster.ts";
 import { isUnsupported } from "../unsupported.ts";
+import { checkUnambiguous } from "./ambiguous-ids.ts";
 import { type DeadSearch, fillWithDeadJobs, findDeadJob } from "./dead-jobs.ts";
 import { checkLimit, isDeadLetterId } from "./dead-letter-log.ts";
 import { fillWithDelayedJobs, findDelayedJob } from "./delayed-jobs.ts";
@@ -71,7 +72,8 @@ export async function listJobs(
  * Finds a job in any state. A dead job is also found by the id of its dead letter. Delayed jobs, dead letters' ids and
  * jobs that are still at the position in their id are looked up; for others, the search reads the queue.
  *
- * @throws ClientError, also if the job was not found and may be in a state or partition that cannot be read.
+ * @throws ClientError, also if the id names several jobs, or if the job was not found and may be in a state or
+ * partition that cannot be read.
  */
 export async function findJob(
   cluster: Cluster,
@@ -81,6 +83,10 @@ export async function findJob(
 ): Promise<JobEntry | null> {
   checkJobId(id);
   const { states = JOB_STATES, timeMs, signal } = options;
+  if (timeMs === undefined && states.some((state) => state !== "dead")) {
+    // The searches report an obstacle if it keeps them from finding the job.
+    await checkUnambiguous(cluster, queue, id).catch((error) => isObstacle(error) || Promise.reject(error));
+  }
   // In the order in which a job passes through the states: one that fails during the scan is delayed again, or dead.
   const searches = isDeadLetterId(id) ? [DELAYED, DEAD, UNFINISHED, DELAYED] : [DELAYED, UNFINISHED, DELAYED, DEAD];
   const wanted = searches.filter(({ covers }) => covers.some((state) => states.includes(state)));
@@ -92,7 +98,7 @@ export async function findJob(
       const job = await search.find(cluster, queue, id, options);
       if (job !== null && states.includes(job.state) && job.time === (timeMs ?? job.time)) return job;
     } catch (error) {
-      if (!isDenied(error) && !isUnsupported(error) && !isRetriableError(error)) throw error;
+      if (!isObstacle(error)) throw error;
       obstacles.set(search, error);
     }
   }
@@ -100,4 +106,8 @@ export async function findJob(
   const errors = [...obstacles.values()];
   if (errors.length > 0) throw errors.find(isRetriableError) ?? errors[0];
   return null;
+}
+
+function isObstacle(error: unknown): boolean {
+  return isDenied(error) || isUnsupported(error) || isRetriableError(error);
 }

@@ -1,12 +1,12 @@
 /** Removes one job, wherever it waits: in the schedule topic, or in the queue. */
-import { RETRY_ID_PREFIX, SCHEDULE_HEADERS, UNFINISHED_STATES } from "@chronik/kafka-protocol/internal";
+import { UNFINISHED_STATES } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withDeadline } from "../cluster.ts";
-import { textOf } from "./dead-letter-headers.ts";
+import { checkUnambiguous, hasChosenId } from "./ambiguous-ids.ts";
 import { cancelRecord, writeChanges } from "./delayed-job-changes.ts";
 import { headersOf, readStoredJobs, type StoredJob } from "./delayed-jobs.ts";
 import { checkJobId } from "./job-entry.ts";
-import { QUEUE_HEADERS, type QueueName } from "./names.ts";
+import type { QueueName } from "./names.ts";
 import { PartialRead } from "./partial-read.ts";
 import { freeIds, type JobWithId, mayFreeIds, readAllUnfinished, removeOffsets, requireMayFreeIds } from "./removal.ts";
 import { SharedScan } from "./shared-scan.ts";
@@ -45,7 +45,7 @@ const scans = new SharedScan<JobQuery, Matches>();
  * id is the position of a job that was never delivered, it reads all waiting and active jobs. It needs Read on the
  * topic and on the group, and for a delayed job or an id, Write on the topic and on the schedule topic.
  *
- * @throws ClientError. If it is retriable, the job may have been removed.
+ * @throws ClientError, also if the id names several jobs. If it is retriable, the job may have been removed.
  */
 export async function removeJob(
   cluster: Cluster,
@@ -88,6 +88,7 @@ class JobRemoval {
    * active meanwhile.
    */
   async attempt(): Promise<boolean | null> {
+    (await checkUnambiguous(this.#cluster, this.#queue, this.#id)).requireComplete(this.#id);
     const stored = await this.#findStored();
     const copies = await this.#findCopies(stored.length === 0);
     // A job that awaits its dead letter has run too.
@@ -190,8 +191,6 @@ class JobRemoval {
 }
 
 /** The producer may have chosen the id even if it has the form of a position. */
-function holdsId({ id, headers }: JobWithId): boolean {
-  if (!POSITION.test(id)) return true;
-  const jobId = textOf(headers, SCHEDULE_HEADERS.jobId);
-  return textOf(headers, QUEUE_HEADERS.customId) !== null || (jobId !== null && !jobId.startsWith(RETRY_ID_PREFIX));
+function holdsId(job: JobWithId): boolean {
+  return !POSITION.test(job.id) || hasChosenId(job);
 }

@@ -8,6 +8,7 @@
  */
 import {
   type Cluster,
+  checkUnambiguous,
   FreshRead,
   headersOf,
   PartialRead,
@@ -63,9 +64,10 @@ export class JobLocator {
   /**
    * Returns null if at some time during the call there was no such unfinished job.
    *
-   * @throws ClientError, also if the job was not found and a partition is unavailable.
+   * @throws ClientError, also if the id names several jobs, or if the job was not found and a partition is unavailable.
    */
   async locate(query: JobQuery): Promise<JobPlace | null> {
+    if (query.runId === null) await checkUnambiguous(this.#cluster, this.queue, query.id);
     this.#queries.push(query);
     const { places, partial } = await this.#search.get();
     if (!places.has(query)) partial.requireComplete(query.id);

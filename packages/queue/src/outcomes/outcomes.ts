@@ -1,11 +1,5 @@
 /** The methods of a queue that concern outcomes. `Queue` documents them, and tracks their calls. */
-import {
-  type Cluster,
-  claimRecord,
-  findOutcome,
-  type QueueName,
-  type JobOutcome as StoredOutcome,
-} from "@chronik/client";
+import { type Cluster, findOutcome, type QueueName, type JobOutcome as StoredOutcome } from "@chronik/client";
 import { checkInteger, checkJobId, checkText, invalid, isRecord } from "../arguments.ts";
 import { publicError } from "../connect.ts";
 import { JobFailedError, QueueError } from "../errors.ts";
@@ -13,16 +7,11 @@ import type { GroupOptions } from "../inspection-types.ts";
 import type { JobAdmin } from "../job-admin.ts";
 import { checkOutcomeTopic } from "../provisioning/index.ts";
 import type { AddedJob } from "../types.ts";
-import { warn } from "../warnings.ts";
 import { JobLocator } from "./job-locator.ts";
 import { JobWaits, notKept } from "./job-waits.ts";
-import { OutcomeWriter } from "./outcome-writer.ts";
 import type { JobOutcome, JobStatus, WaitOptions } from "./types.ts";
 
 type Extra = readonly unknown[];
-
-/** Short, because the job has been added and its caller is waiting. */
-const CLAIM_TIMEOUT_MS = 5000;
 
 export class Outcomes<Result> {
   readonly #cluster: Cluster;
@@ -32,7 +21,6 @@ export class Outcomes<Result> {
   readonly #locators = new Map<string, JobLocator>();
   /** By the group that a call or its queue names. */
   readonly #waits = new Map<string | null, JobWaits>();
-  #writer: OutcomeWriter | null = null;
   #checking: Promise<void> | null = null;
   #isChecked = false;
 
@@ -52,15 +40,6 @@ export class Outcomes<Result> {
     };
     this.#checking ??= check().finally(() => (this.#checking = null));
     return this.#checking;
-  }
-
-  /** Hides the outcomes of earlier jobs with this `jobId`. Never rejects, because the job has been added. */
-  async claim(id: string, runId: string): Promise<void> {
-    this.#writer ??= new OutcomeWriter(this.#cluster, this.#topic, Math.min(CLAIM_TIMEOUT_MS, this.#timeoutMs));
-    await this.#writer.write(claimRecord(id, runId)).catch((error: unknown) => {
-      const risk = "an earlier outcome with its id stays visible until it finishes";
-      warn(`job ${id} of ${this.#topic} was added, but ${risk}: ${publicError(error).message}`);
-    });
   }
 
   getOutcome(id: string, options: GroupOptions, extra: Extra): Promise<JobOutcome<Result> | null> {

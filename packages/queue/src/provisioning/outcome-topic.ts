@@ -41,6 +41,13 @@ export async function checkOutcomeTopic(cluster: Cluster, topic: string): Promis
   if (settings.status === "found") checkKind(topic, settings);
 }
 
+/** Returns whether an existing topic with the name holds outcomes, or null if the client may not read its settings. */
+export async function isOutcomeTopic(cluster: Cluster, topic: string): Promise<boolean | null> {
+  const settings = await readOutcomeSettings(cluster, topic);
+  if (settings.status === "missing") throw new ClientError("NOT_NOW", `a node does not know ${outcomeTopicOf(topic)}`);
+  return settings.status === "denied" ? null : hasOutcomePolicy(settings);
+}
+
 /** Creates the topic, or changes its limits. @throws ClientError */
 export async function setUpOutcomeTopic(
   cluster: Cluster,
@@ -90,10 +97,14 @@ async function readOutcomeSettings(cluster: Cluster, topic: string): Promise<Set
   return (await readSettings(cluster, [{ type: "topic", name: outcomeTopicOf(topic) }]))[0]!;
 }
 
-/** An application's own topic may have the name. It must get neither outcomes nor their retention. */
-function checkKind(topic: string, { own }: Settings): void {
+function hasOutcomePolicy({ own }: Settings): boolean {
   const policies = configItems(own.get(POLICY.name) ?? null);
-  if (policies.includes("compact") && policies.includes("delete")) return;
+  return policies.includes("compact") && policies.includes("delete");
+}
+
+/** An application's own topic may have the name. It must get neither outcomes nor their retention. */
+function checkKind(topic: string, settings: Settings): void {
+  if (hasOutcomePolicy(settings)) return;
   const problem = `${outcomeTopicOf(topic)} is not an outcome topic, because its ${POLICY.name} is not ${POLICY.value}`;
   throw new ClientError("REFUSED", `${problem}; delete it if it is unused, or choose another name for the queue`);
 }
