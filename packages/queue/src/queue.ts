@@ -256,14 +256,15 @@ export class Queue<Data = unknown, Result = unknown> {
    * for all groups. Until the first worker of a queue has started, removing a waiting job needs {@link setup} or the
    * queue's option `group`, because the group is not known otherwise.
    *
-   * The call is fast for an id such as `0:17` until that job is delivered or its partition changes its leader.
-   * Otherwise it reads all waiting and active jobs, in one pass for concurrent calls. After a change of leader or a
+   * The call reads all waiting and active jobs, in one pass for concurrent calls. For an id such as `0:17`, later calls
+   * read only new jobs, until that job is delivered or its partition changes its leader. After a change of leader or a
    * worker's lost connection, it waits until the earlier locks have expired. That takes up to four thirds of
    * `lockDuration`, so keep `callTimeout` above that.
    *
    * @returns True if no worker of the group will start an attempt of the job, and false if the job is active, finished
    * or unknown.
-   * @throws QueueError if the call fails. If the error is `retriable`, the job may have been removed.
+   * @throws QueueError if the call fails, or if the id is a position that names several jobs. If the error is
+   * `retriable`, the job may have been removed.
    * @example
    * ```ts
    * const wasRemoved = await queue.remove("reminder-42");
@@ -433,11 +434,13 @@ export class Queue<Data = unknown, Result = unknown> {
    * Finds a waiting, active, delayed or dead job. If a job has several dead letters, it returns the newest. A dead job
    * that has a `jobId` and `removeOnFail: true` is found only by the id of its dead letter.
    *
-   * The search is fast for a delayed job, for a dead letter's id such as `dead-0-12`, and for an id such as `0:17`
-   * until that job is retried. Otherwise it reads the waiting and active jobs, and then all dead letters.
+   * The search is fast for a delayed job and for a dead letter's id such as `dead-0-12`. Otherwise it reads the waiting
+   * and active jobs, and then all dead letters. For an id such as `0:17`, later calls read only new jobs, until that
+   * job is retried.
    *
    * @returns Null if there is no such job. That includes a completed job, for which you can call {@link getOutcome}.
-   * @throws QueueError if the job was not found and may be in an unavailable partition.
+   * @throws QueueError if the id is a position that names several jobs, or if the job was not found and may be in an
+   * unavailable partition.
    * @example
    * ```ts
    * const job = await queue.getJob("reminder-42");
@@ -450,8 +453,8 @@ export class Queue<Data = unknown, Result = unknown> {
 
   /**
    * Returns the state of any job. It can be `completed` only if the job was added with `keepOutcome`; otherwise a
-   * completed job is `unknown`. A job with a failed outcome or a dead letter is `failed`, even if a later job with its
-   * id has completed without an outcome.
+   * completed job is `unknown`. An id with a dead letter is `failed`, even if a later job with that id has completed
+   * without an outcome.
    *
    * For an id that is neither unfinished nor has an outcome, the call reads all dead letters.
    *
@@ -530,7 +533,8 @@ export class Queue<Data = unknown, Result = unknown> {
    * The call is not limited by `callTimeout`, because its duration depends on the number of dead letters. If one of
    * them cannot be read, it can take 30 seconds to fail.
    *
-   * @throws QueueError if the queue does not exist yet, or if its topic rejects a job.
+   * @throws QueueError if the queue does not exist yet, if its topic rejects a job, or if an unfinished job has the
+   * `jobId` of a dead letter.
    * @example
    * ```ts
    * const { sent } = await queue.redrive({ limit: 100 });

@@ -63,7 +63,7 @@ export interface QueueOptions<Data = unknown> extends ConnectionOptions {
   readonly group?: string | undefined;
   /** Applies to every job and schedule that does not set the option itself. */
   readonly defaultJobOptions?: DefaultJobOptions | undefined;
-  /** Milliseconds for which a `jobId` stays taken after its job is due. Default: 300000 (five minutes). */
+  /** Milliseconds for which a `jobId` stays taken after its job has finished. Default: 300000 (five minutes). */
   readonly deduplicationWindow?: number | undefined;
   /**
    * Approximate memory for the jobs that wait for the cluster, beyond which `add` fails with the code `QUEUE_FULL`.
@@ -171,8 +171,8 @@ export interface DefaultJobOptions {
    */
   readonly keepOutcome?: boolean | undefined;
   /**
-   * With this option or `removeOnFail`, a `jobId` is taken until its job has finished. This one says how long it stays
-   * taken after a completion. Neither has an effect on a job without a `jobId`.
+   * How long a `jobId` stays taken after its job has completed. It has no effect on a job without a `jobId`. Default:
+   * `deduplicationWindow`.
    */
   readonly removeOnComplete?: RemovalOption | undefined;
   /** Like `removeOnComplete`, for a job that has failed for good. The job still becomes a dead letter. */
@@ -184,7 +184,7 @@ export interface DefaultJobOptions {
  *
  * - `true`, `0` and `{ count: 0 }` free it at once.
  * - `{ age }` frees it after that many seconds, whatever the `count` beside it.
- * - `false` frees it after `deduplicationWindow`, as does omitting one of the two options.
+ * - `false` frees it after `deduplicationWindow`.
  * - A positive count without an `age` is a `TypeError` for a job with a `jobId`.
  */
 export type RemovalOption =
@@ -208,10 +208,9 @@ export interface ScheduleOptions extends DefaultJobOptions {
  */
 export interface JobOptions extends ScheduleOptions {
   /**
-   * The job's id, of up to 256 bytes. While it is taken, adding another job with it does nothing. It is taken until
-   * `deduplicationWindow` after the job is due, unless the job has `removeOnComplete` or `removeOnFail`. An id that the
-   * queue can also generate, such as `0:17`, causes a warning, or with `keepOutcome` a `TypeError`. Needs
-   * scheduling.
+   * The job's id, of up to 256 bytes. While it is taken, adding another job with it does nothing. It is taken until the
+   * job has finished, and then for `deduplicationWindow`, or as `removeOnComplete` and `removeOnFail` say. An id that
+   * the queue can also generate, such as `0:17`, is a `TypeError`. Needs scheduling.
    */
   readonly jobId?: string | undefined;
   /** Instead of `jobId`, deduplicates, throttles or debounces jobs as in BullMQ. Needs scheduling. */

@@ -1,5 +1,5 @@
 /** Tests that an id names one job, stays taken until that job has finished, and yields no other job's outcome. */
-import { type AclOperation, addAcls, removeTopics, topicExists } from "@chronik/client";
+import { type AclOperation, addAcls, RecordSender, removeTopics, topicExists } from "@chronik/client";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import type { RunningNode } from "@chronik/server";
 import { expect, it } from "vitest";
@@ -92,7 +92,7 @@ it.for(["waiting", "delayed"])(
     if (state === "delayed") await expect(queue.promote("0:1")).rejects.toThrow(problem);
     expect([await queue.remove("0:0"), await queue.remove("0:99")]).toEqual([true, true]);
     const { waiting, delayed } = await queue.getJobCounts();
-    expect(waiting + delayed!).toBe(2);
+    expect(waiting! + delayed!).toBe(2);
   },
 );
 
@@ -125,6 +125,25 @@ it("hides an earlier outcome if a job without keepOutcome takes the id", async (
   expect([await keeping.getOutcome("a"), await keeping.getJobState("a")]).toEqual([null, "unknown"]);
   await expect(keeping.waitUntilFinished("a")).rejects.toMatchObject({ code: "NO_OUTCOME" });
   expect(await keeping.waitUntilFinished(kept)).toBe(2);
+});
+
+it("does not return the outcome of an earlier job that runs again after a later one has taken its id", async () => {
+  const kafka = await openNode();
+  const defaultJobOptions = { removeOnComplete: true, keepOutcome: true };
+  const queue = openQueue<number>("jobs", { brokers: kafka.brokers, defaultJobOptions });
+  openWorker("jobs", ({ data }) => data, { brokers: kafka.brokers });
+  await queue.waitUntilFinished(await queue.add(1, { jobId: "a" }));
+  const { key, value, headers } = (await kafka.records("jobs.outcomes"))[0]!;
+  const fields = { key: "chronik-outcome", value: Buffer.from(String(headers["chronik-outcome"])) };
+  const sender = new RecordSender(adminOf(kafka), "jobs.outcomes", "none");
+  const repeatFirst = () => sender.send({ key: Buffer.from(key!), value: Buffer.from(value!), headers: [fields] });
+  const second = await queue.add(2, { jobId: "a", delay: HOUR });
+  await repeatFirst();
+  expect(await queue.getOutcome("a")).toBeNull();
+  await queue.promote("a");
+  await queue.waitUntilFinished(second);
+  await repeatFirst();
+  expect(await queue.getOutcome("a")).toMatchObject({ result: 2 });
 });
 
 it("writes nothing to an application's topic that has the name of the outcome topic", async () => {

@@ -78,8 +78,8 @@ test("removes a job by its jobId right after it was added, and frees the id", as
 
 test("removes a job together with its retries, wherever they wait", async () => {
   const { client, sender, schedule, waiting } = await openWithJobs("ab");
-  await sender.send(recordOf({ value: "A", headers: retryHeaders("0:0") }));
-  await schedule({ value: "later", headers: retryHeaders("0:0") });
+  await sender.send(recordOf({ value: "a", headers: retryHeaders("0:0") }));
+  await schedule({ value: "a", headers: retryHeaders("0:0") });
   expect(await removeJob(client, JOBS, "0:0")).toBe(true);
   expect([await waiting(), await findJob(client, JOBS, "0:0")]).toEqual(["b", null]);
 });

@@ -69,8 +69,8 @@ export async function listJobs(
 }
 
 /**
- * Finds a job in any state. A dead job is also found by the id of its dead letter. Delayed jobs, dead letters' ids and
- * jobs that are still at the position in their id are looked up; for others, the search reads the queue.
+ * Finds a job in any state. A dead job is also found by the id of its dead letter. Delayed jobs and dead letters' ids
+ * are looked up; for others, the search reads the queue.
  *
  * @throws ClientError, also if the id names several jobs, or if the job was not found and may be in a state or
  * partition that cannot be read.

@@ -224,7 +224,22 @@ export class OutcomeIndex {
   }
 }
 
-function addOutcome({ outcomes, replaced }: Scan, entry: OutcomeEntry): void {
+/**
+ * A worker can crash after it has freed a job's id, and before it acknowledges the job. The job then runs again, and its
+ * second outcome must not replace or reveal anything if a later job has taken the id meanwhile.
+ */
+function isLateRepetition({ outcomes, replaced, claims }: Scan, entry: OutcomeEntry): boolean {
+  const { id, runId } = entry;
+  const newest = outcomes.get(id);
+  const first = newest?.runId === runId ? newest : replaced.get(runKey(id, runId));
+  if (first?.jobPartition !== entry.jobPartition || first.jobOffset !== entry.jobOffset) return false;
+  const claim = claims.get(id);
+  return first !== newest || (claim !== undefined && claim.runId !== runId && claim.offset > first.offset);
+}
+
+function addOutcome(scan: Scan, entry: OutcomeEntry): void {
+  if (isLateRepetition(scan, entry)) return;
+  const { outcomes, replaced } = scan;
   const earlier = outcomes.get(entry.id);
   if (earlier !== undefined && earlier.runId !== entry.runId)
     append(replaced, runKey(entry.id, earlier.runId), earlier);

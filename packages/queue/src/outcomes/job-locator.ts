@@ -67,10 +67,10 @@ export class JobLocator {
    * @throws ClientError, also if the id names several jobs, or if the job was not found and a partition is unavailable.
    */
   async locate(query: JobQuery): Promise<JobPlace | null> {
-    if (query.runId === null) await checkUnambiguous(this.#cluster, this.queue, query.id);
     this.#queries.push(query);
     const { places, partial } = await this.#search.get();
     if (!places.has(query)) partial.requireComplete(query.id);
+    else if (query.runId === null) await checkUnambiguous(this.#cluster, this.queue, query.id);
     return places.get(query) ?? null;
   }
 
