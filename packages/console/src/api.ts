@@ -244,7 +244,7 @@ export interface ConfigEntry {
  * one {@link RecordView} each. The event `skipped` carries {@link Skipped}. `offline` carries {@link Offline}.
  * The final event `end` carries an {@link ApiError}, for example if the topic was deleted. Close the `EventSource`
  * then, or it reconnects. A cursor of one partition selects that partition; with `all=1`, the stream ends instead if
- * another one can be read.
+ * another one can be read. The id of an event is the `cursor` that resumes the stream after it.
  */
 export interface RecordList {
   /** Changes when the topic is deleted and created again. */
@@ -266,11 +266,18 @@ export interface RecordList {
   /** What this page omits because it could not be read. */
   readonly unreadable: readonly Unreadable[];
   /**
-   * When reading backward, the partitions whose later pages may have records that are newer than one on this page or an
+   * When reading backward, the partitions whose later pages have records that are newer than one on this page or an
    * earlier one, usually because their timestamps are out of order. Absent if there are none.
    */
   readonly partitionsWithNewer?: readonly number[];
+  /** The partitions for which that could not be checked in time. Absent if there are none. */
+  readonly partitionsUnchecked?: readonly number[];
+  /** Present if the page is empty, and a scanned record almost matched. */
+  readonly nearMisses?: NearMisses;
 }
+
+/** For each reason, one record that the list omits only because it was aborted, or because white space differs. */
+export type NearMisses = Readonly<Partial<Record<"aborted" | "whiteSpace", Pick<RecordView, "partition" | "offset">>>>;
 
 export interface Unreadable {
   readonly partition: number;
@@ -278,7 +285,7 @@ export interface Unreadable {
   readonly offsets: { readonly first: string; readonly last: string } | null;
 }
 
-/** Records arrived faster than they can be shown, and `count` were omitted. */
+/** The stream omits `count` records at this point, because they arrived too fast or cannot be read. */
 export interface Skipped {
   readonly count: number;
 }
@@ -288,7 +295,17 @@ export interface Offline {
   readonly partitions: readonly number[];
 }
 
-export interface RecordView {
+/**
+ * Up to 100 headers of a record or a job. In the path of a download, `headers?from=100` instead of `value` returns the
+ * next ones, and `headers/<index>` downloads all bytes of one value.
+ */
+export interface HeaderList {
+  readonly headers: readonly { readonly name: string; readonly value: Content | null }[];
+  /** The total. Present if it exceeds 100. */
+  readonly headerCount?: number;
+}
+
+export interface RecordView extends HeaderList {
   readonly partition: number;
   readonly offset: string;
   /** The leader epoch of the record's batch, if it has one. A record that reuses a lost offset has another epoch. */
@@ -296,7 +313,6 @@ export interface RecordView {
   readonly timestampMs: number | null;
   readonly key: Content | null;
   readonly value: Content | null;
-  readonly headers: readonly { readonly name: string; readonly value: Content | null }[];
   /** Absent if `read_committed` consumers receive the record. */
   readonly transaction?: TransactionMark;
 }
@@ -519,7 +535,7 @@ export interface OutcomeView extends Pick<JobView, "id" | "name" | "attemptsMade
   readonly stack: string | null;
 }
 
-export interface JobView extends Pick<RecordView, "key" | "value" | "headers"> {
+export interface JobView extends Pick<RecordView, "key" | "value">, HeaderList {
   readonly state: JobState;
   /** The id that workers see. A retry and a dead letter keep it. */
   readonly id: string;
@@ -577,7 +593,7 @@ export interface DeadLetterList extends PartialResult {
   readonly deadLetters: readonly DeadLetterView[];
 }
 
-export interface DeadLetterView extends Pick<RecordView, "key" | "value" | "headers"> {
+export interface DeadLetterView extends Pick<RecordView, "key" | "value">, HeaderList {
   readonly id: string;
   readonly jobId: string | null;
   readonly name: string | null;

@@ -151,11 +151,11 @@ test("shows a queue, and sends one dead letter back and then all", async () => {
   await page.getByRole("searchbox").and(page.locator(":not(:placeholder-shown)")).waitFor();
   await page.getByRole("complementary").getByText("bob@example.com").waitFor();
   await complete(await open(page, "Send back"), "Sent 1 dead letter back.");
-  await page.getByRole("link", { name: "Close" }).click();
+  await page.getByRole("complementary").getByText("waiting", { exact: true }).waitFor();
+  await page.getByRole("link", { name: "Dead 2" }).click();
   await expect
     .poll(() => page.getByRole("cell", { name: /@example/ }).allTextContents())
     .toEqual(['{"to":"ada@example.com"}', '{"to":"eve@example.com"}']);
-  await page.getByRole("link", { name: "Dead 2" }).waitFor();
   await complete(await open(page, "Send all back"), "Sent 2 dead letters back.");
   await page.getByText("This queue has no dead letters.").waitFor();
   expect(await queueCounts(root, "emails", "emails")).toMatchObject({ waiting: 3, dead: 0 });

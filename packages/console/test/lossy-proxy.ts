@@ -9,6 +9,8 @@ export interface LossyProxy {
   fault: "disconnect" | "gatewayError" | null;
   /** Number of changes that the browser has sent, including its own repetitions. */
   changeCount: number;
+  /** Closes all open connections. */
+  readonly disconnect: () => void;
 }
 
 /** Starts a proxy on loopback for the current test. */
@@ -24,6 +26,7 @@ export async function startLossyProxy(target: string): Promise<LossyProxy> {
       if (fault === "disconnect") response.destroy();
       else response.writeHead(502).end("<h1>Bad Gateway</h1>");
     });
+    response.on("close", () => upstream.destroy());
     request.pipe(upstream).on("error", () => response.destroy());
   });
   // A browser repeats a request only on a reused connection.
@@ -31,6 +34,11 @@ export async function startLossyProxy(target: string): Promise<LossyProxy> {
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => server.close().closeAllConnections());
   const { port } = server.address() as AddressInfo;
-  const proxy: LossyProxy = { url: `http://127.0.0.1:${port}/`, fault: null, changeCount: 0 };
+  const proxy: LossyProxy = {
+    url: `http://127.0.0.1:${port}/`,
+    fault: null,
+    changeCount: 0,
+    disconnect: () => server.closeAllConnections(),
+  };
   return proxy;
 }

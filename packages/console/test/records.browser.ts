@@ -187,7 +187,7 @@ test("following shows new records, and buffers them while the viewer is reading"
   expect(await page.evaluate(() => scrollY)).toBe(0);
 
   mock.emit("skipped", { count: 1200 });
-  await page.getByText("1,200 skipped because they arrived too fast.").waitFor();
+  await page.getByText("1,200 skipped at the marked rows.").waitFor();
   mock.emit("offline", { partitions: [3] });
   await page.getByText("Partition 3 is offline; a node may be down.").waitFor();
   mock.emit("end", { error: "The topic was deleted." });

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { linkTo } from "../address.ts";
+import { linkTo, type Query } from "../address.ts";
 import { clearCache } from "../live.ts";
 import { replaceAddress } from "../navigation.ts";
 import { visible } from "../text.ts";
@@ -13,14 +13,15 @@ export interface Completion {
   readonly message: string;
   /** The view to show next, if the action created or deleted the subject of one. */
   readonly path?: readonly string[];
+  readonly query?: Query;
 }
 
-export function reportCompletion({ message, path }: Completion): void {
+export function reportCompletion({ message, path, query = {} }: Completion): void {
   if (path !== undefined) {
     clearCache();
     // Unlike a hash change, this takes effect at once, so the view of a deleted subject does not reload.
-    history.pushState(null, "", linkTo(path));
-    replaceAddress(path, {});
+    history.pushState(null, "", linkTo(path, query));
+    replaceAddress(path, query);
   }
   dispatchEvent(new CustomEvent(COMPLETED, { detail: message }));
 }

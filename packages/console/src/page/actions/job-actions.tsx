@@ -37,7 +37,7 @@ export function JobActions({ isInRow = false, ...props }: JobProps & { readonly 
     return (
       <div class="actions">
         <Action label="Send back" {...button}>
-          <RedriveDialog queue={queue} path={path} which={which} jobId={job.id} />
+          <RedriveDialog queue={queue} path={path} which={which} jobId={job.id} opensJob={!isInRow} />
         </Action>
         <Action label="Discard" {...button}>
           <ActionDialog

@@ -13,9 +13,11 @@ interface Props {
   readonly which: Redrive;
   /** The job of a single dead letter. */
   readonly jobId?: string;
+  /** Whether to open the details of that job once it is back in the queue. */
+  readonly opensJob?: boolean;
 }
 
-export function RedriveDialog({ queue, path, which: listed, jobId }: Props) {
+export function RedriveDialog({ queue, path, which: listed, jobId, opensJob = false }: Props) {
   // The list refreshes behind the dialog, and another dead letter can take the id of the chosen one.
   const [chosen] = useState(listed);
   const which = "id" in chosen ? chosen : listed;
@@ -23,7 +25,9 @@ export function RedriveDialog({ queue, path, which: listed, jobId }: Props) {
     const result = await requestJson<RedriveResult>(`${path}/redrive`, { method: "POST", body: which });
     const { sent, skipped } = result;
     const remark = skipped === 0 ? "" : ` Dismissed ${counted(skipped, "dead letter")} without a copy of the job.`;
-    return { message: `Sent ${counted(sent, "dead letter")} back.${remark}${skippedRemark(result)}` };
+    const message = `Sent ${counted(sent, "dead letter")} back.${remark}${skippedRemark(result)}`;
+    if (!opensJob || sent === 0 || jobId === undefined) return { message };
+    return { message, path: ["queues", queue.topic, queue.group], query: { state: "waiting", job: jobId } };
   };
   return (
     <ActionDialog

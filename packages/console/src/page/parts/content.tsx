@@ -15,14 +15,25 @@ export function shownOf(content: Content): Content {
   return content.schema !== undefined && "decoded" in content.schema ? content.schema.decoded : content;
 }
 
+/** Returns whether the content is complete text, or empty. */
+export function isPlain(content: Content): boolean {
+  return content.sizeBytes === 0 || (content.encoding !== "base64" && content.sizeBytes <= sizeOf(content));
+}
+
 /** A one-line preview of a key or value. With `isWhole`, shows all the text that was loaded. */
 export function Preview({ content: stored, isWhole = false }: { content: Content | null; isWhole?: boolean }) {
   if (stored === null) return <span class="muted">null</span>;
   const content = shownOf(stored);
   if (content.sizeBytes === 0) return <span class="muted">empty</span>;
   if (content.encoding === "base64") return <span class="muted">{bytes(content.sizeBytes)} of binary data</span>;
-  const text = isWhole ? content.text : content.text.slice(0, PREVIEW_MAX).replace(/\s+/g, " ");
+  const marked = markOuterSpaces(content.text);
+  const text = isWhole ? marked : marked.slice(0, PREVIEW_MAX).replace(/\s+/g, " ");
   return <bdi>{visible(text)}</bdi>;
+}
+
+/** Spaces at the start or the end are invisible, and make one key look like another. */
+function markOuterSpaces(text: string): string {
+  return text.replace(/^ +|(?<! ) +$/g, (spaces) => "\u2423".repeat(spaces.length));
 }
 
 interface Props {

@@ -5,6 +5,7 @@ import { JobActions } from "../actions/job-actions.tsx";
 import { queryText } from "../address.ts";
 import { useLive } from "../live.ts";
 import { FullContent, Preview } from "../parts/content.tsx";
+import { Headers } from "../parts/headers.tsx";
 import { Loaded } from "../parts/notice.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { requestJson } from "../request.ts";
@@ -40,7 +41,8 @@ export function FoundJob({ queue, id, closeLink }: Props & { readonly id: string
             <p>
               No waiting, active, delayed or dead job has this id.{" "}
               <span class="muted">
-                The id must match exactly. A completed job is found only if it was added with <code>keepOutcome</code>.
+                The job may have completed or been removed. A completed job is found only if it was added with{" "}
+                <code>keepOutcome</code>. The id must match exactly.
               </span>
             </p>
           )
@@ -98,7 +100,8 @@ function Panel({ id, closeLink, children }: { id: string; closeLink: string; chi
 function Fields({ queue, job }: { queue: QueueName; job: JobView }) {
   const { state, name, timeMs, attemptsMade, dueAtMs, principal, heldReason, deadLetterId } = job;
   const path = pathOf(queue);
-  const query = queryText({ id: deadLetterId ?? job.id, timeMs });
+  const parameters = { id: deadLetterId ?? job.id, timeMs };
+  const query = queryText(parameters);
   const show = (content: Content | null, part: string, label: string) =>
     content === null || content.sizeBytes === 0 ? (
       <Preview content={content} />
@@ -137,12 +140,7 @@ function Fields({ queue, job }: { queue: QueueName; job: JobView }) {
       {show(job.value, "value", "Data")}
       {job.key !== null && <h3>Key</h3>}
       {job.key !== null && show(job.key, "key", "Key")}
-      {job.headers.length > 0 && <h3>Headers</h3>}
-      {job.headers.map((header, index) => (
-        <p key={index} class="short">
-          <Untrusted text={header.name} />: <Preview content={header.value} isWhole />
-        </p>
-      ))}
+      <Headers of={job} path={`${path}/job`} query={parameters} fileName="job" />
     </div>
   );
 }

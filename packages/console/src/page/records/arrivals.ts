@@ -1,29 +1,51 @@
 import type { RecordView } from "../../api.ts";
 
-/** Maximum number of live records kept. */
+/** Maximum number of live rows kept. */
 export const ARRIVALS_MAX = 1000;
 
-/** The live records received since the list was loaded. Plain data. */
-export interface Arrivals {
-  /** Newest first. */
-  readonly shown: readonly RecordView[];
-  /** Buffered while the list is paused, in arrival order. */
-  readonly waiting: readonly RecordView[];
-  /** Number of records dropped. */
+/** Stands for records that the list omits at this point. */
+export interface Gap {
   readonly skipped: number;
 }
 
-export const NO_ARRIVALS: Arrivals = { shown: [], waiting: [], skipped: 0 };
+export type Row = RecordView | Gap;
 
-export function arrive(before: Arrivals, records: readonly RecordView[], skipped = 0): Arrivals {
-  const all = [...before.waiting, ...records];
-  const waiting = all.slice(-ARRIVALS_MAX);
-  return { ...before, waiting, skipped: before.skipped + skipped + all.length - waiting.length };
+/** The live rows received since the list was loaded, newest first. Plain data. */
+export interface Arrivals {
+  readonly shown: readonly Row[];
+  /** Buffered while the list is paused. */
+  readonly waiting: readonly Row[];
 }
 
-export function showWaiting({ shown, waiting, skipped }: Arrivals): Arrivals {
-  const all = [...waiting.toReversed(), ...shown];
-  return { shown: all.slice(0, ARRIVALS_MAX), waiting: [], skipped };
+export const NO_ARRIVALS: Arrivals = { shown: [], waiting: [] };
+
+export function isRecord(row: Row): row is RecordView {
+  return !("skipped" in row);
+}
+
+/** Returns the number of records that the rows show or stand for. */
+export function countRecords(rows: readonly Row[]): number {
+  return rows.reduce((total, row) => total + (isRecord(row) ? 1 : row.skipped), 0);
+}
+
+/** @param rows In arrival order. */
+export function arrive({ shown, waiting }: Arrivals, rows: readonly Row[]): Arrivals {
+  return { shown, waiting: limit([...rows.toReversed(), ...waiting]) };
+}
+
+export function showWaiting({ shown, waiting }: Arrivals): Arrivals {
+  return { shown: limit([...waiting, ...shown]), waiting: [] };
+}
+
+/** Replaces the oldest rows with a gap, and joins the gaps that touch. */
+function limit(rows: readonly Row[]): Row[] {
+  const kept: Row[] = [];
+  for (const row of rows) {
+    const last = kept.at(-1);
+    if (isRecord(row) && kept.length < ARRIVALS_MAX) kept.push(row);
+    else kept.push({ skipped: countRecords(last === undefined || isRecord(last) ? [row] : [kept.pop()!, row]) });
+  }
+  return kept;
 }
 
 /** Filters out records that a reconnected stream sends again. */

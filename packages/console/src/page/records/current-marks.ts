@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { RecordList, RecordView } from "../../api.ts";
 import { repeat } from "../live.ts";
 import { RequestError, requestJson } from "../request.ts";
+import { isRecord, type Row } from "./arrivals.ts";
 import { idOf } from "./list.tsx";
 
 const EVERY_MS = 2000;
@@ -15,13 +16,15 @@ const LIMIT = 200;
  */
 export function useCurrentMarks(
   topic: string,
-  loaded: readonly RecordView[],
+  loaded: readonly Row[],
   filters: Readonly<Record<string, string | undefined>>,
-): readonly RecordView[] {
+): readonly Row[] {
   const [updates] = useState(() => new WeakMap<RecordView, RecordView>());
   const [, setVersion] = useState(0);
   const current = (record: RecordView) => updates.get(record) ?? record;
-  const pending = loaded.filter((record) => ![undefined, "aborted"].includes(current(record).transaction));
+  const pending = loaded
+    .filter(isRecord)
+    .filter((record) => ![undefined, "aborted"].includes(current(record).transaction));
   const latest = useRef({ pending, filters });
   latest.current = { pending, filters };
 
@@ -56,5 +59,5 @@ export function useCurrentMarks(
     });
   }, [topic]);
 
-  return loaded.map(current);
+  return loaded.map((row) => (isRecord(row) ? current(row) : row));
 }

@@ -1,13 +1,15 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ApiError, Offline, RecordView, Skipped } from "../../api.ts";
 import { queryText } from "../address.ts";
-import { type Arrivals, arrive, DuplicateFilter, NO_ARRIVALS, showWaiting } from "./arrivals.ts";
+import { type Arrivals, arrive, DuplicateFilter, isRecord, NO_ARRIVALS, type Row, showWaiting } from "./arrivals.ts";
 
 /** Minimum interval between list updates. */
 const PAUSE_MS = 300;
+const OFF = { state: "off", error: "" } as const;
 
 export interface Following extends Arrivals {
-  readonly state: "off" | "on" | "broken" | "ended";
+  /** `stopped` keeps the rows that have arrived, until the list is loaded again. */
+  readonly state: "off" | "stopped" | "on" | "broken" | "ended";
   /** Why the stream ended. */
   readonly error: string;
   /** The followed partitions that have no leader. */
@@ -19,67 +21,82 @@ interface Wanted {
   readonly topic: string;
   readonly partition: string | undefined;
   readonly filters: Readonly<Record<string, string | undefined>>;
-  /** Undefined disables following. */
+  /** The position after the loaded records. Undefined if new records do not belong above them. */
   readonly cursor: string | undefined;
+  readonly isOn: boolean;
   /** Whether the viewer is reading the list, in which case new records are buffered. */
   readonly isHeld: () => boolean;
 }
 
-export function useFollowing({ topic, partition, filters, cursor, isHeld }: Wanted): Following {
+export function useFollowing({ topic, partition, filters, cursor, isOn, isHeld }: Wanted): Following {
   const [arrivals, setArrivals] = useState(NO_ARRIVALS);
-  const [status, setStatus] = useState<Pick<Following, "state" | "error">>({ state: "off", error: "" });
+  const [status, setStatus] = useState<Pick<Following, "state" | "error">>(OFF);
   const [offline, setOffline] = useState<readonly number[]>([]);
+  /** The stream that the arrivals came from. A list that is loaded again has the same records, and another URL. */
+  const followed = useRef<string | undefined>(undefined);
   const held = useRef(isHeld);
   held.current = isHeld;
   const selection = partition === undefined ? { all: "1" } : { partition };
-  const query =
-    cursor === undefined ? undefined : queryText({ ...selection, ...filters, cursor, logicalTypes: "true" });
+  const path = `/api/topics/${encodeURIComponent(topic)}/follow`;
+  const urlOf = (from: string) => path + queryText({ ...selection, ...filters, cursor: from, logicalTypes: "true" });
+  const url = cursor === undefined ? undefined : urlOf(cursor);
 
-  useEffect(() => {
+  useLayoutEffect(() => {
+    if (!isOn && url !== undefined && url === followed.current) return;
+    followed.current = isOn ? url : undefined;
     setArrivals(NO_ARRIVALS);
-    if (query === undefined) {
-      setStatus({ state: "off", error: "" });
-      return;
-    }
-    const path = `/api/topics/${encodeURIComponent(topic)}/follow`;
-    const source = new EventSource(path + query);
+    setStatus(OFF);
+    if (!isOn || url === undefined) return;
     const duplicates = new DuplicateFilter();
-    let received: RecordView[] = [];
-    let skipped = 0;
-    source.onopen = () => {
-      setStatus({ state: "on", error: "" });
-      setOffline([]);
-    };
-    // The browser reconnects automatically.
-    source.onerror = () =>
-      setStatus({ state: source.readyState === EventSource.CLOSED ? "ended" : "broken", error: "" });
-    source.onmessage = ({ data }) => {
-      const record: RecordView = JSON.parse(data);
-      if (duplicates.isNew(record)) received.push(record);
-    };
-    source.addEventListener("skipped", ({ data }) => {
-      skipped += (JSON.parse(data) as Skipped).count;
-    });
-    source.addEventListener("offline", ({ data }) => setOffline((JSON.parse(data) as Offline).partitions));
-    source.addEventListener("end", ({ data }) => {
-      source.close();
-      setStatus({ state: "ended", error: (JSON.parse(data) as ApiError).error });
-    });
-    const timer = setInterval(() => {
-      const records = received;
-      const left = skipped;
-      received = [];
-      skipped = 0;
-      setArrivals((before) => {
-        const after = records.length === 0 && left === 0 ? before : arrive(before, records, left);
-        return after.waiting.length === 0 || held.current() ? after : showWaiting(after);
+    let received: Row[] = [];
+    let source: EventSource;
+    const open = (openedUrl: string) => {
+      let resumeUrl = openedUrl;
+      const receive = (row: Row, { lastEventId }: MessageEvent) => {
+        if (!isRecord(row) || duplicates.isNew(row)) received.push(row);
+        if (lastEventId !== "") resumeUrl = urlOf(lastEventId);
+      };
+      source = new EventSource(openedUrl);
+      source.onopen = () => {
+        setStatus({ state: "on", error: "" });
+        setOffline([]);
+      };
+      source.onerror = () => {
+        const isEnded = source.readyState === EventSource.CLOSED;
+        setStatus({ state: isEnded ? "ended" : "broken", error: "" });
+        // The browser would reconnect at the first cursor, and the node would report the same gaps again.
+        if (isEnded || resumeUrl === openedUrl) return;
+        source.close();
+        open(resumeUrl);
+      };
+      source.onmessage = (event) => receive(JSON.parse(event.data) as RecordView, event);
+      source.addEventListener("skipped", (event) =>
+        receive({ skipped: (JSON.parse(event.data) as Skipped).count }, event),
+      );
+      source.addEventListener("offline", ({ data }) => setOffline((JSON.parse(data) as Offline).partitions));
+      source.addEventListener("end", ({ data }) => {
+        source.close();
+        setStatus({ state: "ended", error: (JSON.parse(data) as ApiError).error });
       });
-    }, PAUSE_MS);
+    };
+    const update = (isKeptBack: () => boolean) => {
+      const rows = received;
+      received = [];
+      setArrivals((before) => {
+        const after = rows.length === 0 ? before : arrive(before, rows);
+        return after.waiting.length === 0 || isKeptBack() ? after : showWaiting(after);
+      });
+    };
+    open(url);
+    const timer = setInterval(() => update(held.current), PAUSE_MS);
     return () => {
       clearInterval(timer);
       source.close();
+      update(() => false);
+      setStatus({ state: "stopped", error: "" });
     };
-  }, [topic, query]);
+  }, [url, isOn]);
 
-  return { ...arrivals, ...status, offline, show: () => setArrivals(showWaiting) };
+  const show = () => setArrivals(showWaiting);
+  return { ...(url === followed.current ? arrivals : NO_ARRIVALS), ...status, offline, show };
 }

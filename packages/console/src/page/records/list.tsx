@@ -1,16 +1,19 @@
 import type { RecordView } from "../../api.ts";
-import { clock, day, time } from "../format.ts";
+import { clock, counted, day, time } from "../format.ts";
 import { Preview } from "../parts/content.tsx";
 import { type Column, Table } from "../parts/table.tsx";
+import { isRecord, type Row } from "./arrivals.ts";
 import { SchemaTag } from "./schema-note.tsx";
 import { TransactionTag } from "./transaction-tag.tsx";
 
 interface Props {
   readonly topic: string;
-  readonly records: readonly RecordView[];
+  readonly rows: readonly Row[];
   /** The id of the record that is open in the side panel. */
   readonly chosen: string | undefined;
   readonly linkTo: (id: string) => string;
+  /** Links to the records from a time on, or from the oldest one. */
+  readonly linkToTime: (ms: number | null) => string;
   readonly choose: (id: string) => void;
 }
 
@@ -18,7 +21,7 @@ export function idOf({ partition, offset }: RecordView): string {
   return `${partition}:${offset}`;
 }
 
-export function RecordTable({ topic, records, chosen, linkTo, choose }: Props) {
+export function RecordTable({ topic, rows, chosen, linkTo, linkToTime, choose }: Props) {
   const columns: readonly Column<RecordView>[] = [
     { head: "Time", cell: (record) => <Time ms={record.timestampMs} />, class: "w-time" },
     {
@@ -43,16 +46,28 @@ export function RecordTable({ topic, records, chosen, linkTo, choose }: Props) {
       ),
     },
   ];
+  // Gaps never touch, so the row below one is a record.
+  const recordBelow = (gap: Row) => rows[rows.indexOf(gap) + 1] as RecordView | undefined;
+  const keyOf = (row: Row | undefined): string =>
+    row === undefined ? "end" : isRecord(row) ? idOf(row) : `above ${keyOf(recordBelow(row))}`;
+  const withGaps = columns.map((column): Column<Row> => {
+    const cell = (row: Row) => {
+      if (isRecord(row)) return column.cell(row);
+      if (column !== columns.at(-1)) return null;
+      return <a href={linkToTime(recordBelow(row)?.timestampMs ?? null)}>{counted(row.skipped, "record")} skipped</a>;
+    };
+    return { ...column, cell };
+  });
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the links inside do the same for the keyboard
     <div onClick={openRow} onKeyDown={(event) => moveBetweenRows(event, chosen !== undefined, choose)}>
       <Table
         class="records"
         caption={`Records of ${topic}`}
-        columns={columns}
-        rows={records}
-        rowKey={idOf}
-        rowClass={(record) => (idOf(record) === chosen ? "chosen" : undefined)}
+        columns={withGaps}
+        rows={rows}
+        rowKey={keyOf}
+        rowClass={(row) => (!isRecord(row) ? "gap" : idOf(row) === chosen ? "chosen" : undefined)}
       />
     </div>
   );
@@ -85,7 +100,9 @@ function moveBetweenRows(event: KeyboardEvent, isOpen: boolean, choose: (id: str
   const step = { ArrowDown: "nextElementSibling", ArrowUp: "previousElementSibling" }[event.key];
   const row = (event.target as HTMLElement).closest?.("tr");
   if (step === undefined || !row) return;
-  const next = row[step as "nextElementSibling"]?.querySelector<HTMLAnchorElement>("a.row-link");
+  const neighbor = row[step as "nextElementSibling"];
+  const target = neighbor?.matches(".gap") ? neighbor[step as "nextElementSibling"] : neighbor;
+  const next = target?.querySelector<HTMLAnchorElement>("a.row-link");
   if (!next) return;
   event.preventDefault();
   next.focus();

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
-import type { RecordList, RecordView, Unreadable } from "../../api.ts";
+import type { NearMisses, RecordList, RecordView, Unreadable } from "../../api.ts";
 import { queryText } from "../address.ts";
 import { asRequestError, type RequestError, requestJson } from "../request.ts";
 import { filtersOf } from "./start-position.ts";
@@ -19,8 +19,11 @@ export interface Pages {
   readonly partitionsRead: number | undefined;
   /** What the pages omit because it could not be read. */
   readonly unreadable: readonly Unreadable[];
-  /** The partitions that may have records further down that are newer than some above them. */
+  /** The partitions that have records further down that are newer than some above them. */
   readonly partitionsWithNewer: readonly number[];
+  /** The partitions for which that could not be checked. */
+  readonly partitionsUnchecked: readonly number[];
+  readonly nearMisses: NearMisses;
   /** Whether a next page or a new query is loading. */
   readonly isLoading: boolean;
   readonly error: RequestError | undefined;
@@ -88,6 +91,8 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
     partitionsRead: last?.partitionsRead,
     unreadable: pages.flatMap(({ unreadable }) => unreadable),
     partitionsWithNewer: [...new Set(pages.flatMap(({ partitionsWithNewer = [] }) => partitionsWithNewer))],
+    partitionsUnchecked: last?.partitionsUnchecked ?? [],
+    nearMisses: isCurrent ? Object.assign({}, ...pages.map(({ nearMisses }) => nearMisses)) : {},
     isLoading: state.isLoading || !isCurrent,
     error: state.error,
     more: cursor === null ? null : () => void read(cursor, pages),

@@ -4,8 +4,8 @@ import { queryText } from "../address.ts";
 import { time } from "../format.ts";
 import { useLive } from "../live.ts";
 import { FullContent, Preview, shownOf } from "../parts/content.tsx";
+import { Headers } from "../parts/headers.tsx";
 import { Empty, Loaded } from "../parts/notice.tsx";
-import { Untrusted } from "../parts/text.tsx";
 import { SchemaNote } from "./schema-note.tsx";
 import { MARKS, TransactionTag } from "./transaction-tag.tsx";
 
@@ -95,10 +95,11 @@ function isShort({ encoding, sizeBytes }: Content): boolean {
 }
 
 function Details({ topic, topicId, record }: Pick<Props, "topic" | "topicId"> & { record: RecordView }) {
-  const { partition, offset, leaderEpoch, timestampMs, key, value, headers, transaction } = record;
+  const { partition, offset, leaderEpoch, timestampMs, key, value, transaction } = record;
   const path = `topics/${encodeURIComponent(topic)}/records/${partition}/${offset}`;
   // A pending record may be aborted by the time of the download.
-  const query = queryText({ aborted: transaction === undefined ? undefined : "true", topicId, leaderEpoch });
+  const parameters = { aborted: transaction === undefined ? undefined : "true", topicId, leaderEpoch };
+  const query = queryText(parameters);
   const fileName = `${topic}-${partition}-${offset}${transaction === undefined ? "" : `-${transaction}`}`;
   return (
     <>
@@ -122,23 +123,6 @@ function Details({ topic, topicId, record }: Pick<Props, "topic" | "topicId"> & 
       ) : (
         <FullContent content={key} path={`${path}/key`} query={query} fileName={`${fileName}-key`} label="Key" />
       )}
-      {headers.length > 0 && (
-        <>
-          <h3>Headers</h3>
-          <dl class="headers">
-            {headers.map((header, index) => (
-              <div key={index}>
-                <dt>
-                  <Untrusted text={header.name} />
-                </dt>
-                <dd>
-                  <Preview content={header.value} isWhole />
-                </dd>
-              </div>
-            ))}
-          </dl>
-        </>
-      )}
       <h3>Value</h3>
       <SchemaNote content={value} />
       {value === null || shownOf(value).sizeBytes === 0 ? (
@@ -152,6 +136,7 @@ function Details({ topic, topicId, record }: Pick<Props, "topic" | "topicId"> & 
           label="Value"
         />
       )}
+      <Headers of={record} path={path} query={parameters} fileName={fileName} />
     </>
   );
 }

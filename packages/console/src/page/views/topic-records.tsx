@@ -4,9 +4,11 @@ import { linkTo, type Query } from "../address.ts";
 import { count, counted } from "../format.ts";
 import { replaceAddress } from "../navigation.ts";
 import { Empty, Failure } from "../parts/notice.tsx";
+import { countRecords, isRecord } from "../records/arrivals.ts";
 import { useCurrentMarks } from "../records/current-marks.ts";
 import { type Following, useFollowing } from "../records/follow.ts";
 import { idOf, RecordTable } from "../records/list.tsx";
+import { NearMissHints } from "../records/near-misses.tsx";
 import { type Pages, usePages } from "../records/pages.ts";
 import { RecordPanel, recordIdIn } from "../records/panel.tsx";
 
@@ -34,7 +36,8 @@ export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props)
     topic,
     partition: recordQuery.partition,
     filters,
-    cursor: isLive ? pages.newer : undefined,
+    cursor: position === "newest" ? pages.newer : undefined,
+    isOn: isLive,
     isHeld: () => isBeingRead(list.current),
   });
 
@@ -49,7 +52,11 @@ export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props)
     change({ live: isLive ? undefined : "1", from: undefined, offset: undefined, time: undefined });
   };
   const linkToRecord = (record: string | undefined) => linkTo(path, { ...query, record });
-  const records = useCurrentMarks(topic, [...following.shown, ...pages.records], filters);
+  const linkToTime = (ms: number | null) => {
+    const start = ms === null ? { from: "oldest" } : { from: "time", time: new Date(ms).toJSON() };
+    return linkTo(path, { ...query, record: undefined, live: undefined, ...start });
+  };
+  const rows = useCurrentMarks(topic, [...following.shown, ...pages.records], filters);
   const availableCount = partitionCount - unavailablePartitions(pages.unreadable).length;
   const chosen = recordIdIn(query.record);
   const close = () => {
@@ -77,7 +84,7 @@ export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props)
             any other.
           </span>
         )}
-        {pages.partitionsWithNewer.length > 0 && <span>{newerText(pages.partitionsWithNewer)}</span>}
+        <OrderNote of={pages} />
       </StatusLine>
       {pages.unreadable.length > 0 && (
         <div class="failure" role="alert">
@@ -86,22 +93,25 @@ export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props)
       )}
       <div class={chosen === null ? "browser" : "browser has-record"}>
         <div class="list" ref={list}>
-          {records.length > 0 && (
+          {rows.length > 0 && (
             <RecordTable
               topic={topic}
-              records={records}
+              rows={rows}
               chosen={query.record}
               linkTo={linkToRecord}
+              linkToTime={linkToTime}
               choose={(record) => replaceAddress(path, { ...query, record })}
             />
           )}
+          {rows.length === 0 && (
+            <NearMissHints of={pages.nearMisses} linkTo={(changes) => linkTo(path, { ...query, ...changes })} />
+          )}
           <End
             pages={pages}
-            isEmpty={records.length === 0}
+            isEmpty={rows.length === 0}
             topic={topic}
             isReadOnly={isReadOnly}
             isFiltered={isFiltered(query)}
-            linkToAborted={query.aborted === undefined ? linkTo(path, { ...query, aborted: "1" }) : null}
           />
         </div>
         {chosen !== null && (
@@ -110,7 +120,7 @@ export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props)
             topic={topic}
             topicId={pages.topicId}
             id={chosen}
-            known={records.find((record) => idOf(record) === query.record)}
+            known={rows.filter(isRecord).find((record) => idOf(record) === query.record)}
             close={close}
           />
         )}
@@ -149,7 +159,8 @@ interface StatusLineProps {
 
 /** A sticky status line above the list, with a constant height. */
 function StatusLine({ pages, following, isSearching, children }: StatusLineProps) {
-  const { state, waiting, skipped, offline } = following;
+  const { state, shown, waiting, offline } = following;
+  const skipped = countRecords(shown.filter((row) => !isRecord(row)));
   const show = () => {
     following.show();
     scrollTo({ top: 0 });
@@ -160,16 +171,17 @@ function StatusLine({ pages, following, isSearching, children }: StatusLineProps
         {state === "on" && followingText(offline)}
         {state === "broken" && "The node is not responding. Reconnecting…"}
         {state === "ended" && (following.error || "The node closed the stream. Press Follow to continue.")}
+        {state === "stopped" && "Stopped following. Newer records are not shown."}
         {state === "off" && isSearching && !pages.isLoading && searchSummary(pages)}
         {state === "off" && pages.isLoading && isSearching && "Searching…"}
       </span>
       {waiting.length > 0 && (
         <button type="button" class="quiet" onClick={show}>
-          Show {counted(waiting.length, "new record")}
+          Show {counted(countRecords(waiting), "new record")}
         </button>
       )}
       {children}
-      {skipped > 0 && <span class="muted">{count(skipped)} skipped because they arrived too fast.</span>}
+      {skipped > 0 && <span class="muted">{count(skipped)} skipped at the marked rows.</span>}
     </div>
   );
 }
@@ -180,9 +192,12 @@ function followingText(offline: readonly number[]): string {
   return `Following new records. ${which} offline; a node may be down.`;
 }
 
-function newerText(partitions: readonly number[]): string {
+function OrderNote({ of: { partitionsWithNewer: found, partitionsUnchecked: unchecked } }: { of: Pages }) {
+  const partitions = found.length > 0 ? found : unchecked;
+  if (partitions.length === 0) return null;
   const which = partitions.length === 1 ? `partition ${partitions[0]}` : `${count(partitions.length)} partitions`;
-  return `Not in time order: ${which} may have newer records further down.`;
+  if (found.length === 0) return <span>The time order of {which} could not be checked.</span>;
+  return <span>Not in time order: {which} may have newer records further down.</span>;
 }
 
 function searchSummary({ records, scanned }: Pages): string {
@@ -195,15 +210,12 @@ function End({
   topic,
   isReadOnly,
   isFiltered,
-  linkToAborted,
 }: {
   pages: Pages;
   isEmpty: boolean;
   topic: string;
   isReadOnly: boolean;
   isFiltered: boolean;
-  /** Null if aborted records are already shown. */
-  linkToAborted: string | null;
 }) {
   const { isLoading, error, more } = pages;
   // The pages that are shown cannot be continued.
@@ -222,13 +234,7 @@ function End({
   if (pages.unreadable.length > 0) return <p class="more muted">No {isEmpty ? "" : "more "}readable records.</p>;
   if (!isEmpty) return <p class="more muted">No more records.</p>;
   if (isFiltered) return <Empty title="No matching records">Try another partition, start position or search.</Empty>;
-  if (pages.scanned > 0 && linkToAborted !== null) {
-    return (
-      <Empty title="All records were aborted">
-        <a href={linkToAborted}>Show aborted records</a>
-      </Empty>
-    );
-  }
+  if (pages.nearMisses.aborted !== undefined) return <Empty title="All records were aborted" />;
   if (isReadOnly) return <Empty title="No records yet" />;
   return <Empty title="No records yet" command={`echo hello | chronik produce ${topic}`} />;
 }

@@ -1,7 +1,16 @@
-import { findJob, findJobOrOutcome, findOutcome, listJobs, listOutcomes, OUTCOME_STATES } from "@chronik/client";
-import type { JobList, JobSearch, JobState, OutcomeList } from "../../api.ts";
+import {
+  findJob,
+  findJobOrOutcome,
+  findOutcome,
+  type JobEntry,
+  listJobs,
+  listOutcomes,
+  OUTCOME_STATES,
+} from "@chronik/client";
+import type { HeaderList, JobList, JobSearch, JobState, OutcomeList } from "../../api.ts";
 import { type ApiRequest, numberIn, RequestError, type StreamedResponse } from "./api-request.ts";
 import { jobViewOf, LIST_BYTES_MAX, outcomeViewOf } from "./job-view.ts";
+import { headerListOf, headerValueAt } from "./records/headers.ts";
 import { sendFile } from "./send-file.ts";
 
 const STATES: readonly JobState[] = ["waiting", "active", "delayed", "dead"];
@@ -32,18 +41,41 @@ export function readJob(request: ApiRequest, [topic, group]: readonly string[]):
 }
 
 /** `GET queues/<topic>/<group>/job/value`, or `/key` */
-export function downloadJob(request: ApiRequest, [topic, group, part]: readonly string[]): Promise<StreamedResponse> {
+export function downloadJob(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
+  const part = names[2];
   if (part !== "key" && part !== "value")
-    throw new RequestError(404, "only the key or the value of a job can be downloaded");
-  const { id, timeMs } = wantedIn(request.query);
+    throw new RequestError(404, "only the key, the value or a header of a job can be downloaded");
   return sendFile(request, async () => {
-    const options = { timeMs, signal: request.signal };
-    const job = await findJob(request.ownCluster(), { topic: topic!, group: group! }, id, options);
-    if (job === null) throw new RequestError(404, "the job was not found; it may have finished or been replaced");
+    const job = await readWantedJob(request, names);
     const bytes = job[part];
     if (bytes === null) throw new RequestError(404, `the job has no ${part}`);
     return { bytes, name: fileNameOf(job.id, part) };
   });
+}
+
+/** `GET queues/<topic>/<group>/job/headers` */
+export function readJobHeaders(request: ApiRequest, names: readonly string[]): Promise<HeaderList> {
+  const from = numberIn(request.query, "from") ?? 0;
+  const read = async () => headerListOf((await readWantedJob(request, names)).headers, from);
+  return request.limits.lists.during(read, request.signal);
+}
+
+/** `GET queues/<topic>/<group>/job/headers/<index>` */
+export function downloadJobHeader(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
+  return sendFile(request, async () => {
+    const { id, headers } = await readWantedJob(request, names);
+    return { bytes: headerValueAt(headers, names[2]!), name: fileNameOf(id, `header-${Number(names[2])}`) };
+  });
+}
+
+async function readWantedJob(request: ApiRequest, [topic, group]: readonly string[]): Promise<JobEntry> {
+  const { id, timeMs } = wantedIn(request.query);
+  const job = await findJob(request.ownCluster(), { topic: topic!, group: group! }, id, {
+    timeMs,
+    signal: request.signal,
+  });
+  if (job === null) throw new RequestError(404, "the job was not found; it may have finished or been replaced");
+  return job;
 }
 
 /** `GET queues/<topic>/<group>/outcomes` */

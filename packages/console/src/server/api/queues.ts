@@ -12,7 +12,8 @@ import {
 } from "@chronik/client";
 import type { DeadLetterList, DeadLetterView, QueueCounts, QueueList, QueueName, ScheduleList } from "../../api.ts";
 import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
-import { clip, LIST_BYTES_MAX, payloadOf } from "./job-view.ts";
+import { LIST_BYTES_MAX, payloadOf } from "./job-view.ts";
+import { clip } from "./records/content.ts";
 
 const QUEUES_MAX = 100;
 const SCHEDULES_MAX = 1000;

@@ -4,12 +4,20 @@ import { type ApiRequest, type Handler, RequestError } from "./api-request.ts";
 import { readBrokerConfigs } from "./configs.ts";
 import { listAllGroups, readDeliveries, readGroup } from "./groups.ts";
 import { readFreshness, readHealth } from "./health.ts";
-import { downloadJob, downloadResult, readJob, readJobs, readOutcomes } from "./jobs.ts";
+import {
+  downloadJob,
+  downloadJobHeader,
+  downloadResult,
+  readJob,
+  readJobHeaders,
+  readJobs,
+  readOutcomes,
+} from "./jobs.ts";
 import { readMirror } from "./mirror.ts";
 import { readOverview } from "./overview.ts";
 import { produceRecord } from "./produce.ts";
 import { listQueues, readDeadLetters, readQueueCounts, readSchedules } from "./queues.ts";
-import { downloadContent, downloadDecoded } from "./records/download.ts";
+import { downloadContent, downloadDecoded, downloadHeader, readHeaders } from "./records/download.ts";
 import { followTopic } from "./records/follow.ts";
 import { readRecords } from "./records/records.ts";
 import { listSubjects, readSubject } from "./subjects.ts";
@@ -38,6 +46,8 @@ const ROUTES: readonly Route[] = [
   route("GET topics/*", readTopic),
   route("GET topics/*/records", readRecords),
   route("POST topics/*/records", produceRecord),
+  route("GET topics/*/records/*/*/headers", readHeaders),
+  route("GET topics/*/records/*/*/headers/*", downloadHeader),
   route("GET topics/*/records/*/*/*", downloadContent),
   route("GET topics/*/records/*/*/*/decoded", downloadDecoded),
   route("GET topics/*/follow", followTopic),
@@ -51,6 +61,8 @@ const ROUTES: readonly Route[] = [
   route("GET queues/*/*/dead-letters", readDeadLetters),
   route("GET queues/*/*/jobs", readJobs),
   route("GET queues/*/*/job", readJob),
+  route("GET queues/*/*/job/headers", readJobHeaders),
+  route("GET queues/*/*/job/headers/*", downloadJobHeader),
   route("GET queues/*/*/job/*", downloadJob),
   route("GET queues/*/*/outcomes", readOutcomes),
   route("GET queues/*/*/result", downloadResult),

@@ -1,37 +1,28 @@
 import { isUtf8 } from "node:buffer";
-import type { Content, RecordView } from "../../../api.ts";
-import type { Decoding, ReadableRecord } from "./decoder.ts";
+import type { Content } from "../../../api.ts";
 
 const TEXT_BYTES_MAX = 4096;
 /** The number of bytes whose base64 is `TEXT_BYTES_MAX` long. */
 const BASE64_BYTES_MAX = (TEXT_BYTES_MAX / 4) * 3;
 /** Larger values are not parsed as JSON. Only their beginning is shown anyway. */
 const JSON_BYTES_MAX = 64 * 1024;
-const HEADERS_MAX = 100;
+const TEXT_LENGTH_MAX = 4096;
+const TRUNCATED = "… (truncated)";
 
 /** Binary numbers can be valid UTF-8, so control characters other than tabs and line breaks indicate binary data. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that are looked for.
 const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f]/;
 
-export function viewOf(partition: number, record: ReadableRecord): RecordView {
-  const { offset, leaderEpoch = -1, timestamp, key, value, headers, transaction, decodings } = record;
-  return {
-    partition,
-    offset: String(offset),
-    ...(leaderEpoch >= 0 && { leaderEpoch }),
-    timestampMs: timestamp < 0 ? null : timestamp,
-    key: withSchema(contentOf(key), decodings?.key),
-    value: withSchema(contentOf(value), decodings?.value),
-    headers: headers.slice(0, HEADERS_MAX).map((header) => ({ name: header.key, value: contentOf(header.value) })),
-    ...(transaction && { transaction }),
-  };
-}
+/** The escape sequences with which programs color and link their logs. The page shows them as symbols. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that are looked for.
+const TERMINAL_SEQUENCE = /\x1b(?:\[[0-?]*[@-~]|\([0A-Z]|\]\d+;[^\0-\x1f]*(?:\x07|\x1b\\))/g;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: these are the ones that are looked for.
+const UNFINISHED_SEQUENCE = /\x1b(?:\[[0-?]*|\(|\][^\0-\x1f]*\x1b?)?$/;
 
-function withSchema(content: Content | null, decoding: Decoding | undefined): Content | null {
-  if (content === null || decoding === undefined) return content;
-  if ("error" in decoding) return { ...content, schema: decoding };
-  const { json, unions: _, ...schema } = decoding;
-  return { ...content, schema: { ...schema, decoded: { ...contentOf(Buffer.from(json))!, encoding: "json" } } };
+/** Limits the length of a name or a message, and marks it if it was longer. */
+export function clip<Text extends string | null>(text: Text): Text | string {
+  if (text === null || text.length <= TEXT_LENGTH_MAX) return text;
+  return text.slice(0, TEXT_LENGTH_MAX - TRUNCATED.length) + TRUNCATED;
 }
 
 /** The result shares no memory with `bytes`, which may be a small view of a large response. */
@@ -41,10 +32,15 @@ export function contentOf(bytes: Uint8Array | null): Content | null {
   const sizeBytes = all.length;
   const start = all.subarray(0, wholeCharacters(all, TEXT_BYTES_MAX));
   const text = isUtf8(start) ? start.toString() : null;
-  if (text === null || CONTROL.test(text)) {
+  if (text === null || isBinary(text, start.length < sizeBytes)) {
     return { sizeBytes, encoding: "base64", text: all.toString("base64", 0, BASE64_BYTES_MAX) };
   }
   return { sizeBytes, encoding: isJson(all, text) ? "json" : "text", text };
+}
+
+function isBinary(text: string, isTruncated: boolean): boolean {
+  const plain = text.replace(TERMINAL_SEQUENCE, "");
+  return CONTROL.test(isTruncated ? plain.replace(UNFINISHED_SEQUENCE, "") : plain);
 }
 
 /** Returns a length at which truncation does not split a character. */

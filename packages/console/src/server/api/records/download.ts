@@ -1,4 +1,5 @@
 import { errorCodes, fetch } from "@chronik/kafka-protocol";
+import type { HeaderList } from "../../../api.ts";
 import {
   type ApiRequest,
   booleanIn,
@@ -10,67 +11,84 @@ import {
 import { isOffline, noLeader, partitionOf } from "../described-topic.ts";
 import { sendFile } from "../send-file.ts";
 import { decoderOf } from "./decoder.ts";
+import { headerListOf, headerValueAt } from "./headers.ts";
 import { batchesIn, fetchMarked, type MarkedRecord } from "./marked-batches.ts";
 import { describeSeenTopic } from "./seen-topic.ts";
 
 const WAIT_MS = 500;
 
-/** `GET topics/<name>/records/<partition>/<offset>/value`, or `/key` */
-export function downloadContent(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
-  return download(request, names, readContent);
-}
-
-/** `GET topics/<name>/records/<partition>/<offset>/value/decoded`, or `/key/decoded` */
-export function downloadDecoded(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
-  return download(request, names, readDecoded);
-}
-
-async function download(
-  request: ApiRequest,
-  names: readonly string[],
-  read: typeof readContent,
-): Promise<StreamedResponse> {
-  const [topic, partition, offset, part] = names as [string, string, string, string];
-  if (part !== "key" && part !== "value")
-    throw new RequestError(404, "only the key or the value of a record can be downloaded");
-  const location = {
-    topic,
-    partition: parseNumber("partition", partition),
-    offset: parseNumber("offset", offset),
-    part,
-  } as const;
-  return sendFile(request, async () => {
-    const { bytes, record } = await read(request, location);
-    const mark = record.transaction === undefined ? "" : `-${record.transaction}`;
-    return { bytes, name: `${topic}-${location.partition}-${location.offset}-${part}${mark}` };
-  });
-}
-
 interface RecordLocation {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
-  readonly part: "key" | "value";
 }
 
-interface Download {
-  readonly bytes: Uint8Array;
-  readonly record: MarkedRecord;
+/** `GET topics/<name>/records/<partition>/<offset>/value`, or `/key` */
+export function downloadContent(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
+  const [location, part] = [locationIn(names), partIn(names)];
+  return download(request, location, part, (record) => record[part] ?? Promise.reject(lacks(part, location)));
 }
 
-async function readDecoded(request: ApiRequest, location: RecordLocation): Promise<Download> {
-  const { record } = await readContent(request, location);
-  const decode = await decoderOf(request, location.topic);
-  const decoding = (await decode(record)).decodings?.[location.part];
-  if (decoding !== undefined && "json" in decoding) return { bytes: Buffer.from(decoding.json), record };
-  const reason = decoding?.error ?? "it has no schema id, or this node does not run the schema registry";
-  throw new RequestError(409, `cannot decode the ${location.part}: ${reason}`);
+/** `GET topics/<name>/records/<partition>/<offset>/value/decoded`, or `/key/decoded` */
+export function downloadDecoded(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
+  const [location, part] = [locationIn(names), partIn(names)];
+  return download(request, location, part, async (record) => {
+    if (record[part] === null) throw lacks(part, location);
+    const decode = await decoderOf(request, location.topic);
+    const decoding = (await decode(record)).decodings?.[part];
+    if (decoding !== undefined && "json" in decoding) return Buffer.from(decoding.json);
+    const reason = decoding?.error ?? "it has no schema id, or this node does not run the schema registry";
+    throw new RequestError(409, `cannot decode the ${part}: ${reason}`);
+  });
 }
 
-async function readContent(
-  { cluster, ownCluster, query }: ApiRequest,
-  { part, ...location }: RecordLocation,
-): Promise<Download> {
+/** `GET topics/<name>/records/<partition>/<offset>/headers/<index>` */
+export function downloadHeader(request: ApiRequest, names: readonly string[]): Promise<StreamedResponse> {
+  const index = names[3]!;
+  return download(request, locationIn(names), `header-${Number(index)}`, ({ headers }) =>
+    headerValueAt(headers, index),
+  );
+}
+
+/** `GET topics/<name>/records/<partition>/<offset>/headers` */
+export function readHeaders(request: ApiRequest, names: readonly string[]): Promise<HeaderList> {
+  const [location, from] = [locationIn(names), numberIn(request.query, "from") ?? 0];
+  const read = async () => headerListOf((await readRecord(request, location)).headers, from);
+  return request.limits.lists.during(read, request.signal);
+}
+
+function locationIn([topic, partition, offset]: readonly string[]): RecordLocation {
+  return { topic: topic!, partition: parseNumber("partition", partition!), offset: parseNumber("offset", offset!) };
+}
+
+function partIn([, , , part]: readonly string[]): "key" | "value" {
+  if (part === "key" || part === "value") return part;
+  throw new RequestError(404, "only the key, the value or a header of a record can be downloaded");
+}
+
+function download(
+  request: ApiRequest,
+  location: RecordLocation,
+  partName: string,
+  select: (record: MarkedRecord) => Uint8Array | Promise<Uint8Array>,
+): Promise<StreamedResponse> {
+  return sendFile(request, async () => {
+    const record = await readRecord(request, location);
+    const mark = record.transaction === undefined ? "" : `-${record.transaction}`;
+    const name = `${location.topic}-${location.partition}-${location.offset}-${partName}${mark}`;
+    return { bytes: await select(record), name };
+  });
+}
+
+function lacks(part: string, location: RecordLocation): RequestError {
+  return new RequestError(404, `${subjectOf(location)} has no ${part}`);
+}
+
+function subjectOf({ topic, partition, offset }: RecordLocation): string {
+  return `the record at offset ${offset} of ${topic}-${partition}`;
+}
+
+async function readRecord({ cluster, ownCluster, query }: ApiRequest, location: RecordLocation): Promise<MarkedRecord> {
   const withAborted = booleanIn(query, "aborted") ?? false;
   const seenEpoch = numberIn(query, "leaderEpoch");
   const { topic, partition, offset } = location;
@@ -90,16 +108,14 @@ async function readContent(
   for (const { records } of batchesIn(found, offset)) {
     const record = records.find((each) => each.offset === offset);
     if (record === undefined) continue;
-    const { [part]: bytes, transaction } = record;
-    const subject = `the record at offset ${offset} of ${topic}-${partition}`;
+    const subject = subjectOf(location);
     if (seenEpoch !== null && seenEpoch !== record.leaderEpoch) {
       throw new RequestError(410, `${subject} was lost, and another record now has its offset; reload the page`);
     }
-    if (transaction === "aborted" && !withAborted) {
+    if (record.transaction === "aborted" && !withAborted) {
       throw new RequestError(404, `${subject} was aborted; add aborted=true to download it`);
     }
-    if (bytes !== null) return { bytes, record };
-    throw new RequestError(404, `${subject} has no ${part}`);
+    return record;
   }
   throw new RequestError(404, `there is no record at offset ${offset} of ${topic}-${partition}`);
 }

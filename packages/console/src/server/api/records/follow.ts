@@ -47,9 +47,11 @@ async function* eventsOf(follower: Follower, signal: AbortSignal): AsyncGenerato
   let reported = "";
   try {
     while (!signal.aborted) {
-      const { records, skipped } = await follower.next();
+      const { records, skipped, skippedAfter } = await follower.next();
       const events = records.map((record) => event(null, record));
       if (skipped > 0) events.unshift(event("skipped", { count: skipped }));
+      if (skippedAfter > 0) events.push(event("skipped", { count: skippedAfter }));
+      if (events.length > 0) events.push(`id: ${follower.cursor}\n${events.pop()}`);
       const partitions = follower.offline;
       if (partitions.join() !== reported) events.unshift(event("offline", { partitions }));
       reported = partitions.join();

@@ -6,11 +6,12 @@ import type { RecordView } from "../../../api.ts";
 import { RequestError } from "../api-request.ts";
 import { type DescribedTopic, describeTopic, leadersOf } from "../described-topic.ts";
 import { lookUpOffsets } from "../offsets.ts";
-import { viewOf } from "./content.ts";
+import { cursorText } from "./cursor.ts";
 import type { Decode } from "./decoder.ts";
 import type { FetchedPartition, FetchPosition } from "./fetching.ts";
 import { PARTITIONS_MAX } from "./log-range.ts";
 import { batchesIn, fetchMarked, type MarkedPartition } from "./marked-batches.ts";
+import { viewOf } from "./record-view.ts";
 import type { Matches } from "./search.ts";
 import { TimeBudget } from "./time-budget.ts";
 import { findGap, isUnreadable } from "./unreadable.ts";
@@ -27,9 +28,12 @@ export interface FollowerOptions {
 
 export interface FollowUpdate {
   readonly records: readonly RecordView[];
-  /** The number of new records that were omitted. */
+  /** The number of new records that were omitted before `records`, and after them. */
   readonly skipped: number;
+  readonly skippedAfter: number;
 }
+
+const NOTHING: FollowUpdate = { records: [], skipped: 0, skippedAfter: 0 };
 
 const WAIT_MS = 1000;
 /** A shorter wait for several leaders, because each round waits for all of them. */
@@ -79,6 +83,15 @@ export class Follower {
     return [...this.#leaders].filter(([number, leader]) => leader < 0 && isWanted(number)).map(([number]) => number);
   }
 
+  /** The cursor that continues after the last update. */
+  get cursor(): string {
+    const offsets = new Map(this.#positions.map(({ partition, offset }) => [partition, offset]));
+    const ends = this.#positions.flatMap(({ partition, offset, epoch = -1 }) =>
+      epoch < 0 ? [] : [[partition, { offset, epoch }] as const],
+    );
+    return cursorText("newer", offsets, new Map(ends), {});
+  }
+
   /**
    * Returns new records, or none if the fetch timed out.
    *
@@ -90,7 +103,7 @@ export class Follower {
     if (nodeClock.monotonicMs() - this.#refreshedAtMs >= REFRESH_MS) await this.#refreshLeaders();
     this.#failure = null;
     const update = await this.#read();
-    this.#hadUpdate = update.records.length > 0 || update.skipped > 0;
+    this.#hadUpdate = update.records.length > 0 || update.skipped + update.skippedAfter > 0;
     return update;
   }
 
@@ -115,7 +128,7 @@ export class Follower {
     records.sort((a, b) => (a.timestampMs ?? 0) - (b.timestampMs ?? 0));
     const shown = records.slice(-RECORDS_MAX);
     const skipped = found.reduce((sum, each) => sum + each.skipped, records.length - shown.length);
-    return { records: shown, skipped };
+    return { records: shown, skipped, skippedAfter: found.reduce((sum, each) => sum + each.skippedAfter, 0) };
   }
 
   /** Returns whether the same open transaction has blocked the partition for too long. */
@@ -131,20 +144,20 @@ export class Follower {
     const position = this.#positions.find(({ partition }) => partition === found.partitionIndex)!;
     const { cluster, topic, decode, matches } = this.#options;
     const unreadable = isUnreadable(found.errorCode) ? await this.#skipUnreadable(position) : 0;
-    if (unreadable > 0) return { records: [], skipped: unreadable };
+    if (unreadable > 0) return { ...NOTHING, skipped: unreadable };
     if (found.errorCode !== errorCodes.NONE) {
       const target = { topic: topic.name!, partition: position.partition };
       this.#failure = cluster.responseError(fetch, target, found.errorCode);
-      return { records: [], skipped: 0 };
+      return NOTHING;
     }
     if (found.divergingEpoch.endOffset >= 0) {
       await this.#refreshLeaders();
       const what = `partition ${position.partition} of ${topic.name}`;
       throw new RequestError(410, `${what} has lost records that were shown; follow the topic again`);
     }
-    if (budget.isSpent) return { records: [], skipped: 0 };
+    if (budget.isSpent) return NOTHING;
     const records: RecordView[] = [];
-    let skipped = 0;
+    let [skipped, skippedAfter] = [0, 0];
     for (const batch of batchesIn(found, position.offset)) {
       for (const stored of batch.records) {
         if (!(await budget.allowsMore())) break;
@@ -157,17 +170,19 @@ export class Follower {
       if (budget.isSpent) break;
       position.offset = Math.max(position.offset, batch.nextOffset);
       position.epoch = batch.leaderEpoch;
-      if (!(await budget.allowsMore())) break;
+      // The update ends here, so that the gap is reported at its place.
+      skippedAfter = batch.unreadableCount;
+      if (skippedAfter > 0 || !(await budget.allowsMore())) break;
     }
     // The partition that used up the time is read last in the next round, so that it cannot starve the others.
     if (budget.isSpent) this.#positions.push(...this.#positions.splice(this.#positions.indexOf(position), 1));
     const end = found.marks === undefined ? found.lastStableOffset : found.highWatermark;
     if (end - position.offset > BEHIND_MAX) {
-      skipped += end - RECORDS_MAX - position.offset;
+      skippedAfter += end - RECORDS_MAX - position.offset;
       position.offset = end - RECORDS_MAX;
       position.epoch = undefined;
     }
-    return { records, skipped };
+    return { records, skipped, skippedAfter };
   }
 
   /** Moves the position past a corrupt batch, and returns the number of offsets that it skipped. */

@@ -6,7 +6,7 @@ function record(value: string): RecordInput {
   return { timestamp: 1, key: null, value: Buffer.from(value) };
 }
 
-it("skips undecodable and control batches, and marks aborted records", () => {
+it("reports undecodable batches, skips control batches, and marks aborted records", () => {
   const garbage = { compress: () => Buffer.from("no gzip"), decompress: () => new Uint8Array(0) };
   const transaction = { transactional: true, producerId: 7, producerEpoch: 0 };
   const batches = [
@@ -27,6 +27,7 @@ it("skips undecodable and control batches, and marks aborted records", () => {
     [[], 5],
     [["e"], 6],
   ]);
+  expect(read.map(({ unreadableCount }) => unreadableCount)).toEqual([0, 1, 0, 0, 0]);
   const marks = read.flatMap(({ records }) => records.map(({ transaction }) => transaction));
   expect(marks).toEqual([undefined, "aborted", undefined]);
 });

@@ -31,6 +31,8 @@ export interface MarkedPartition extends FetchedPartition {
 interface MarkedBatch {
   readonly records: readonly MarkedRecord[];
   readonly nextOffset: number;
+  /** Number of offsets before `nextOffset` that are omitted because the batch cannot be decoded. */
+  readonly unreadableCount: number;
   readonly leaderEpoch: number;
 }
 
@@ -71,22 +73,24 @@ export function* batchesIn(
   for (const { header, position } of readBatches(bytes)) {
     const transaction = aborted.has(header) ? "aborted" : marks?.get(header.baseOffset);
     const all = isControlBatch(header.attributes) ? [] : readable(bytes, position);
-    const wanted = all.filter(({ offset }) => offset >= from);
+    const wanted = all?.filter(({ offset }) => offset >= from) ?? [];
+    const nextOffset = header.baseOffset + header.lastOffsetDelta + 1;
     const leaderEpoch = header.partitionLeaderEpoch;
     yield {
       records: wanted.map((record) => ({ ...record, leaderEpoch, ...(transaction && { transaction }) })),
-      nextOffset: header.baseOffset + header.lastOffsetDelta + 1,
+      nextOffset,
+      unreadableCount: all === null ? Math.max(0, nextOffset - Math.max(from, header.baseOffset)) : 0,
       leaderEpoch,
     };
   }
 }
 
-/** Returns no records for a batch that cannot be decompressed. */
-function readable(bytes: Uint8Array, position: number): readonly DecodedRecord[] {
+/** Returns null for a batch that cannot be decompressed. */
+function readable(bytes: Uint8Array, position: number): readonly DecodedRecord[] | null {
   try {
     return decodeRecords(bytes, position, { compression: nodeDecompression });
   } catch (error) {
-    if (error instanceof ProtocolError) return [];
+    if (error instanceof ProtocolError) return null;
     throw error;
   }
 }

@@ -8,10 +8,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { nodeClock } from "@chronik/common";
 import { countOffsets, type OffsetGap, offsetBefore } from "@chronik/kafka-protocol/internal";
 import type { RecordView } from "../../../api.ts";
-import { viewOf } from "./content.ts";
 import type { OffsetRange } from "./fetching.ts";
 import { type ByPartition, byPartition, pick, pickComplete } from "./merge.ts";
 import type { ReadOptions, ReadRecords } from "./read-forward.ts";
+import { viewOf } from "./record-view.ts";
 import { Scan, type ScanOptions } from "./scan.ts";
 import type { Gap } from "./unreadable.ts";
 
@@ -167,7 +167,7 @@ class BackwardReader {
       visit({ partition }, record) {
         const own = found.get(partition)!;
         own.firstMs ??= record.timestamp;
-        if (matches(record)) own.records.push(viewOf(partition, record));
+        if (matches(record, partition)) own.records.push(viewOf(partition, record));
         if (own.records.length > limit) own.truncatedAt = Number(own.records.shift()!.offset) + 1;
         return true;
       },

@@ -1,12 +1,11 @@
 import type { Cluster } from "@chronik/client";
 import type { RecordView } from "../../../api.ts";
-import { viewOf } from "./content.ts";
-import type { Decode } from "./decoder.ts";
+import type { Decode, ReadableRecord } from "./decoder.ts";
 import type { OffsetRange } from "./fetching.ts";
 import type { ReadEnd } from "./history.ts";
 import { byPartition, pick } from "./merge.ts";
+import { viewOf } from "./record-view.ts";
 import { Scan, type ScanOptions } from "./scan.ts";
-import type { Matches } from "./search.ts";
 import type { Gap } from "./unreadable.ts";
 
 export interface ReadOptions {
@@ -14,7 +13,7 @@ export interface ReadOptions {
   readonly topic: string;
   readonly limit: number;
   readonly decode: Decode;
-  readonly matches: Matches;
+  readonly matches: (record: ReadableRecord, partition: number) => boolean;
   /** By partition. The read advances the entries. */
   readonly history: Map<number, ReadEnd>;
   /** The deadline, on the monotonic clock. */
@@ -47,7 +46,7 @@ export async function readForward(
     skips,
     visit({ partition }, record) {
       const own = found.get(partition)!;
-      if (matches(record)) own.push(viewOf(partition, record));
+      if (matches(record, partition)) own.push(viewOf(partition, record));
       return own.length < limit;
     },
   });

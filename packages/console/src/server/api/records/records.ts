@@ -1,16 +1,16 @@
 import { keyOf, readOffsetGaps } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
-import type { RecordList, RecordView } from "../../../api.ts";
-import { type ApiRequest, numberIn, RequestError } from "../api-request.ts";
+import type { NearMisses, RecordList, RecordView } from "../../../api.ts";
+import { type ApiRequest, booleanIn, numberIn, RequestError } from "../api-request.ts";
 import { lookUpOffsets } from "../offsets.ts";
 import { type Cursor, cursorIn, cursorText, partitionsIn } from "./cursor.ts";
-import { decoderOf } from "./decoder.ts";
+import { decoderOf, type ReadableRecord } from "./decoder.ts";
 import { checkHistory } from "./history.ts";
 import { type LogRange, logRanges } from "./log-range.ts";
-import { findPartitionsWithNewer } from "./newer-left.ts";
+import { findNewerLeft } from "./newer-left.ts";
 import { readBackward } from "./read-backward.ts";
 import { readForward } from "./read-forward.ts";
-import { filtersIn } from "./search.ts";
+import { comparerIn } from "./search.ts";
 import { describeSeenTopic } from "./seen-topic.ts";
 import { type PendingSeek, TimeSeek } from "./time-seek.ts";
 import { listUnreadable } from "./unreadable.ts";
@@ -33,7 +33,7 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const { cluster, query } = request;
   const limit = Math.min(Math.max(numberIn(query, "limit") ?? LIMIT_DEFAULT, 1), LIMIT_MAX);
   const cursor = cursorIn(query);
-  const matches = filtersIn(query);
+  const { matches, nearMisses } = searchIn(query);
   const partitions = partitionsIn(query, cursor);
   const topic = await describeSeenTopic(request, name!);
   const { ranges, unavailable } = await logRanges(cluster, topic, partitions);
@@ -53,10 +53,11 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     };
   });
   const decode = await decoderOf(request, name!);
+  const own = request.ownCluster();
   const history = new Map(cursor?.history);
   const { records, scanned, offsets, gaps, leaderless } = await request.limits.lists.during(() => {
     const untilMs = nodeClock.monotonicMs() + request.limits.pageMs;
-    const options = { cluster: request.ownCluster(), topic: name!, limit, decode, matches, history, untilMs };
+    const options = { cluster: own, topic: name!, limit, decode, matches, history, untilMs };
     return isBackward ? readBackward(bounds, options) : readForward(bounds, options, timeSeek?.skips);
   });
   // Checked after the read, which an election can precede at any moment.
@@ -70,8 +71,14 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
   const older = new Map(low);
   for (const { partition, start } of bounds) if (low.get(partition)! <= start) older.delete(partition);
   const oldestMs = isBackward ? oldestOf(records, cursor?.oldestMs) : undefined;
-  const partitionsWithNewer =
-    oldestMs === undefined ? [] : await findPartitionsWithNewer(cluster, read, older, oldestMs);
+  const newerLeft =
+    oldestMs === undefined || older.size === 0
+      ? { found: [], unchecked: [] }
+      : await request.limits.lists.during(() => {
+          const untilMs = nodeClock.monotonicMs() + request.limits.pageMs;
+          const withAborted = booleanIn(query, "aborted") ?? false;
+          return findNewerLeft(read, { cluster: own, topic: name!, untilMs, offsets: older, oldestMs, withAborted });
+        });
   const unfinished = bounds
     .filter(({ partition, end }) => high.get(partition)! < end)
     .map(({ partition }) => partition);
@@ -85,8 +92,23 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     newer: cursorText("newer", high, history, { seek: timeSeek?.pendingIn(unfinished) }),
     partitionsRead: ranges.length,
     unreadable: listUnreadable([...unavailable, ...failed, ...leaderless], gaps),
-    ...(partitionsWithNewer.length > 0 && { partitionsWithNewer }),
+    ...(newerLeft.found.length > 0 && { partitionsWithNewer: newerLeft.found }),
+    ...(newerLeft.unchecked.length > 0 && { partitionsUnchecked: newerLeft.unchecked }),
+    ...(records.length === 0 && Object.keys(nearMisses).length > 0 && { nearMisses }),
   };
+}
+
+/** Returns the query's matcher, and the near misses, which grow as it is called. */
+function searchIn(query: URLSearchParams) {
+  const compare = comparerIn(query);
+  const nearMisses: { -readonly [Reason in keyof NearMisses]: NearMisses[Reason] } = {};
+  const matches = (record: ReadableRecord, partition: number): boolean => {
+    const result = compare(record);
+    if (result !== "match" && result !== "different")
+      nearMisses[result] ??= { partition, offset: String(record.offset) };
+    return result === "match";
+  };
+  return { matches, nearMisses };
 }
 
 function oldestOf(records: readonly RecordView[], earlierMs: number | undefined): number | undefined {

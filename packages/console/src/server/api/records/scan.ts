@@ -108,10 +108,12 @@ export class Scan {
   async #take(range: OffsetRange, found: MarkedPartition, budget: TimeBudget): Promise<void> {
     const { history, skips } = this.#options;
     if (this.#emptyResponses >= EMPTY_RESPONSES_MAX && found.highWatermark >= range.end) range.offset = range.end;
-    for (const { records, nextOffset, leaderEpoch: epoch } of batchesIn(found, range.offset)) {
+    for (const { records, nextOffset, unreadableCount, leaderEpoch: epoch } of batchesIn(found, range.offset)) {
       const offset = Math.min(nextOffset, range.end);
       if (epoch >= 0 && offset > (history.get(range.partition)?.offset ?? 0))
         history.set(range.partition, { offset, epoch });
+      const from = nextOffset - unreadableCount;
+      if (from < offset) this.gaps.push({ partition: range.partition, from, to: offset });
       for (const record of records) {
         if (record.offset >= range.end) break;
         if (!(await budget.allowsMore())) return;

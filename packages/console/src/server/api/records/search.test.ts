@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { MarkedRecord } from "./marked-batches.ts";
-import { filtersIn } from "./search.ts";
+import { comparerIn, filtersIn } from "./search.ts";
 
 const VALUE = String.raw`{"id": 9007199254740993, "price": 1.50, "note": "say \"7\" \\", "to": {"City": "Zürich"},
   "items": [{"sku": "a1", "n": -0}, {"sku": "b2"}], "tags": ["x", 5], "a.b": true, "none": null, "code": "007"}`;
@@ -66,4 +66,19 @@ test("a quoted name may contain an equals sign", () => {
 test("field filters share the limit on the length that is parsed", () => {
   const value = Buffer.from(`{"a":1}${" ".repeat(500_000)}`);
   expect([8, 9].map((count) => matches("field=a=2&".repeat(count), { value }))).toEqual([false, true]);
+});
+
+test.for([
+  ["key=ada", "ada ", undefined, "whiteSpace"],
+  ["key=ada+", "\u200bada", undefined, "whiteSpace"],
+  ["search=ada+", "ada", undefined, "whiteSpace"],
+  ["header=by=sea", "ada", undefined, "whiteSpace"],
+  ["key=ada&search=land", "ada ", undefined, "different"],
+  ["key=ada", "ada", "aborted", "aborted"],
+  ["key=bob", "ada", "aborted", "different"],
+  ["key=ada&aborted=true", "ada", "aborted", "match"],
+] as const)("compares %s with the key %j (transaction: %s) as %s", ([query, key, transaction, expected]) => {
+  const headers = [{ key: "by", value: Buffer.from("sea\n") }];
+  const record = { offset: 0, timestamp: 0, key: Buffer.from(key), value: null, headers };
+  expect(comparerIn(new URLSearchParams(query))({ ...record, ...(transaction && { transaction }) })).toBe(expected);
 });

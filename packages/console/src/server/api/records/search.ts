@@ -1,9 +1,22 @@
+import type { NearMisses } from "../../../api.ts";
 import { booleanIn, RequestError } from "../api-request.ts";
 import type { Decoding, ReadableRecord } from "./decoder.ts";
 import { hasJsonField } from "./json-field.ts";
 import { finderOf, foldCase, patternOf } from "./text-pattern.ts";
 
 export type Matches = (record: ReadableRecord) => boolean;
+
+/** Whether a record matches, or else the only reason why it does not. */
+export type Comparison = "match" | "different" | keyof NearMisses;
+
+interface Filter {
+  readonly matches: Matches;
+  /** Like `matches`, but ignores the white space that a viewer can easily miss. */
+  readonly almostMatches?: Matches | undefined;
+}
+
+/** Includes the characters that have no width. */
+const WHITE_SPACE = /[\s\u200b\u2060]+/g;
 
 /** Each filter can read the whole record, during which other viewers wait. */
 const FILTERS_MAX = 10;
@@ -12,11 +25,14 @@ const FILTERS_MAX = 10;
 const CONDITION = /^((?:\["[^"]*"\]|\['[^']*'\]|[^=])*)(?:=(.*))?$/s;
 
 /** By query parameter, cheapest first. */
-const FILTERS: Readonly<Record<string, (text: string, count: number) => Matches>> = {
-  key: keyFilter,
-  header: headerFilter,
-  search: textFilter,
-  field: fieldFilter,
+const FILTERS: Readonly<Record<string, (text: string, count: number) => Filter>> = {
+  key: (text) => ({ matches: keyFilter(text, patternOf), almostMatches: keyFilter(text, loosePatternOf) }),
+  header: (text) => ({ matches: headerFilter(text, patternOf), almostMatches: headerFilter(text, loosePatternOf) }),
+  search: (text) => ({
+    matches: textFilter(text),
+    almostMatches: ["", text].includes(text.trim()) ? undefined : textFilter(text.trim()),
+  }),
+  field: (text, count) => ({ matches: fieldFilter(text, count) }),
 };
 
 /**
@@ -25,13 +41,33 @@ const FILTERS: Readonly<Record<string, (text: string, count: number) => Matches>
  * @throws RequestError if a filter is invalid.
  */
 export function filtersIn(query: URLSearchParams): Matches {
+  const compare = comparerIn(query);
+  return (record) => compare(record) === "match";
+}
+
+/** Like {@link filtersIn}, but also reports near misses. */
+export function comparerIn(query: URLSearchParams): (record: ReadableRecord) => Comparison {
   const withAborted = booleanIn(query, "aborted") ?? false;
   const filters = Object.entries(FILTERS).flatMap(([name, filterOf]) => {
     const texts = query.getAll(name).filter((text) => text !== "");
     return texts.map((text) => filterOf(text, texts.length));
   });
   if (filters.length > FILTERS_MAX) throw new RequestError(400, `a search can have at most ${FILTERS_MAX} filters`);
-  return (record) => (withAborted || record.transaction !== "aborted") && filters.every((filter) => filter(record));
+  return (record) => {
+    let isExact = true;
+    for (const { matches, almostMatches } of filters) {
+      if (matches(record)) continue;
+      if (!almostMatches?.(record)) return "different";
+      isExact = false;
+    }
+    if (!isExact) return "whiteSpace";
+    return withAborted || record.transaction !== "aborted" ? "match" : "aborted";
+  };
+}
+
+function loosePatternOf(pattern: string): (text: string) => boolean {
+  const isWanted = patternOf(pattern.replace(WHITE_SPACE, ""));
+  return (text) => isWanted(text.replace(WHITE_SPACE, ""));
 }
 
 function textFilter(text: string): Matches {
@@ -47,17 +83,17 @@ function textFilter(text: string): Matches {
     headers.some((header) => hasText(header.key) || isIn(header.value));
 }
 
-function keyFilter(text: string): Matches {
-  const isWanted = patternOf(text);
+function keyFilter(text: string, compile: typeof patternOf): Matches {
+  const isWanted = compile(text);
   // A decoded string is compared without its quotes.
   const isDecoded = (json: string | null) => json !== null && isWanted(json.startsWith('"') ? JSON.parse(json) : json);
   return ({ key, decodings }) => key !== null && (isWanted(textOf(key)) || isDecoded(jsonOf(decodings?.key)));
 }
 
-function headerFilter(text: string): Matches {
+function headerFilter(text: string, compile: typeof patternOf): Matches {
   const { name, value } = parseCondition(text, "header", "source=shop");
-  const isName = patternOf(name);
-  const isValue = value === null ? null : patternOf(value);
+  const isName = compile(name);
+  const isValue = value === null ? null : compile(value);
   return ({ headers }) =>
     headers.some(
       (header) => isName(header.key) && (isValue === null || (header.value !== null && isValue(textOf(header.value)))),
