@@ -129,7 +129,7 @@ export {
   queueCounts,
   SKIP_WARNING,
 } from "./queues/queue-counts.ts";
-export { readOffsets, readQueueState } from "./queues/queue-state.ts";
+export { type LedPartition, readOffsets, readQueueState } from "./queues/queue-state.ts";
 export { readRecordPages } from "./queues/record-pages.ts";
 export { redrive } from "./queues/redrive.ts";
 export { removeJob } from "./queues/remove-job.ts";

@@ -124,7 +124,13 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
     setMaxListeners(0, this.#stopping.signal);
     (this as EventEmitter).on("newListener", warnOfMissingEvent);
     signal?.addEventListener("abort", this.#onAbort);
-    const use = { topic, group, fromBeginning: Boolean(fromBeginning), exclusive: exclusiveFor(options, topic) };
+    const use = {
+      topic,
+      group,
+      fromBeginning: Boolean(fromBeginning),
+      isWorker: true,
+      exclusive: exclusiveFor(options, topic),
+    };
     if (signal?.aborted) void this.close();
     else this.#start(cluster, use).catch((error) => this.#onError(error));
   }

@@ -114,6 +114,18 @@ it("repeats a failed first use at the next call", async () => {
   expect(await ownConfigs(kafka, "topic", "jobs")).toMatchObject({ [ENABLE]: "true" });
 });
 
+/** Makes the node reject the matching settings and DescribeQueue, which Apache Kafka does not know. */
+function imitateKafka(unknownNames: RegExp): void {
+  const { request } = Cluster.prototype;
+  const rename = (body: unknown) => JSON.parse(JSON.stringify(body).replace(unknownNames, "$&.x"));
+  const spy = vi.spyOn(Cluster.prototype, "request").mockImplementation(function (this: Cluster, ...args) {
+    if (["CreateTopics", "IncrementalAlterConfigs"].includes(args[1].name)) args[2] = rename(args[2]);
+    if (args[1].name === "DescribeQueue") args[1] = { ...args[1], key: 29_999 } as never;
+    return request.apply(this, args);
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
 it("works silently with only Write and Read on a queue that is set up, also with the group's backoff", async () => {
   const kafka = await openNode({ configs: AUTHORIZER });
   const { brokers } = kafka;
@@ -121,17 +133,29 @@ it("works silently with only Write and Read on a queue that is set up, also with
   await allowOnly(kafka, "READ", "WRITE");
   const warnings = captureWarnings();
   await openQueue("jobs", { brokers, group: "jobs" }).add(1);
-  const { errors } = openWorker("jobs", () => Promise.reject(new Error("failed")), { brokers, fromBeginning: false });
+  const { errors } = openWorker("jobs", () => Promise.reject(new Error("failed")), { brokers });
   await kafka.untilRecords("dlq.jobs", 1);
   expect([warnings, errors]).toEqual([[], []]);
 });
 
-it("warns a client with only Write that its topic is not a queue", async () => {
+it("rejects the jobs and the workers of a client that may not declare an ordinary topic", async () => {
   const kafka = await openNode({ configs: AUTHORIZER, topics: ["jobs"] });
-  await allowOnly(kafka, "WRITE");
-  const warnings = captureWarnings();
-  await openQueue("jobs", { brokers: kafka.brokers }).add(1);
-  expect(warnings).toEqual([expect.stringContaining("the topic is not a queue")]);
+  const { brokers } = kafka;
+  await allowOnly(kafka, "READ", "WRITE");
+  const missing = "lacks DescribeConfigs and AlterConfigs on topic jobs";
+  await expect(openQueue("jobs", { brokers }).add(1)).rejects.toThrow(missing);
+  const { worker } = openWorker("jobs", () => {}, { brokers, fromBeginning: false });
+  await expect(worker.waitUntilReady()).rejects.toThrow(missing);
+});
+
+it("rejects a worker whose group is not one of the queue's and may not be declared", async () => {
+  const kafka = await openNode({ configs: AUTHORIZER });
+  const { brokers } = kafka;
+  await openQueue("jobs", { brokers }).setup();
+  await allowOnly(kafka, "READ", "WRITE");
+  await openQueue("jobs", { brokers, group: "audit" }).add(1);
+  const { worker } = openWorker("jobs", () => {}, { brokers, group: "audit" });
+  await expect(worker.waitUntilReady()).rejects.toThrow("lacks DescribeConfigs and AlterConfigs on group audit");
 });
 
 it("leaves the default group undeclared in setup(), and respects a shared fromBeginning: false", async () => {
@@ -146,23 +170,23 @@ it("leaves the default group undeclared in setup(), and respects a shared fromBe
   expect(await ownConfigs(kafka, "group", "audit")).toMatchObject({ "share.auto.offset.reset": "latest" });
 });
 
-it("warns once of what it may not create or declare", async () => {
+it("names the permission that it lacks to declare a topic, in add and in setup", async () => {
   const kafka = await openNode({ configs: AUTHORIZER, topics: ["jobs"] });
   await allowOnly(kafka, "WRITE", "DESCRIBE_CONFIGS");
-  const warnings = captureWarnings();
   const queue = openQueue("jobs", { brokers: kafka.brokers });
-  for (const each of [queue, queue, openQueue("jobs", { brokers: kafka.brokers })]) await each.add(1);
-  expect(warnings).toEqual([expect.stringMatching(/not fully protected: failed jobs .* Also, retention can delete/)]);
-  await expect(queue.add(1, { delay: 1 })).rejects.toMatchObject({ code: "SCHEDULING_UNAVAILABLE" });
+  await expect(queue.add(1)).rejects.toThrow(
+    /queue jobs is not set up.*may not alter the configurations of topic jobs/,
+  );
+  await expect(queue.setup()).rejects.toThrow("may not alter the configurations");
 });
 
-it("warns of retention if the cluster does not know queues", async () => {
+it("warns once of retention on Apache Kafka, and makes the group skip aborted jobs there", async () => {
   const kafka = await openNode({ topics: ["jobs"] });
-  await openQueue("other", { brokers: kafka.brokers }).setup({ deadLetterTopic: "dlq.jobs" });
-  kafka.failNext("IncrementalAlterConfigs", "INVALID_CONFIG", { times: Number.POSITIVE_INFINITY });
+  imitateKafka(/chronik\.queue\.\w+/g);
   const warnings = captureWarnings();
-  await openQueue("jobs", { brokers: kafka.brokers }).add(1);
-  expect(warnings).toEqual([expect.stringContaining("not fully protected: retention can delete")]);
+  for (const data of [1, 2]) await openQueue("jobs", { brokers: kafka.brokers, group: "jobs" }).add(data);
+  expect(warnings).toEqual([expect.stringContaining("on Apache Kafka: retention can delete")]);
+  expect(await ownConfigs(kafka, "group", "jobs")).toMatchObject({ "share.isolation.level": "read_committed" });
 });
 
 it("protects the dead letters of the other queues of a group, and warns of their other settings", async () => {
@@ -186,14 +210,7 @@ it("protects the dead letters of the other queues of a group, and warns of their
 
 it("reports that failed jobs are discarded, and how setup accepts that, if the cluster has no dead letters", async () => {
   const { brokers } = await openNode();
-  const { request } = Cluster.prototype;
-  // The node rejects the changed name as Apache Kafka 4.3 rejects the real one.
-  const rename = (body: unknown) => JSON.parse(JSON.stringify(body).replace("deadletterqueue.group.enable", "$&.x"));
-  const spy = vi.spyOn(Cluster.prototype, "request").mockImplementation(function (this: Cluster, ...args) {
-    if (["CreateTopics", "IncrementalAlterConfigs"].includes(args[1].name)) args[2] = rename(args[2]);
-    return request.apply(this, args);
-  });
-  onTestFinished(() => spy.mockRestore());
+  imitateKafka(/deadletterqueue\.group\.enable/g);
   const warnings = captureWarnings();
   const queue = openQueue("jobs", { brokers });
   await queue.add(1);
@@ -216,15 +233,10 @@ it.for([
   await kafka.untilRecords("jobs", 1);
 });
 
-it("falls back to automatic creation if it cannot create its deleted topic", async () => {
+it("fails if it may not create its topic, instead of letting the cluster create an ordinary one", async () => {
   const kafka = await openNode();
-  const warnings = captureWarnings();
-  const queue = openQueue("jobs", { brokers: kafka.brokers });
-  await queue.add(1);
-  await kafka.deleteTopic("jobs");
   kafka.failNext("CreateTopics", "TOPIC_AUTHORIZATION_FAILED", { times: Number.POSITIVE_INFINITY });
-  expect(await queue.add(2)).toMatchObject({ offset: 0 });
-  expect(warnings).toEqual([expect.stringContaining("not fully protected")]);
+  await expect(openQueue("jobs", { brokers: kafka.brokers }).add(1)).rejects.toThrow(/it has no topic.*authoriz/i);
 });
 
 it("names both topics if a delayed job is denied", async () => {

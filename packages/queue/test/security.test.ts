@@ -78,11 +78,3 @@ it("keeps a failed job for its backoff if its credential has stopped working", a
   expect(errors.map(({ message }) => message).join()).toMatch(/authenticat/i);
   expect(runs[1]! - runs[0]!).toBeGreaterThanOrEqual(1400);
 });
-
-it("warns if it may not configure its group", async () => {
-  const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  const kafka = await openNode({ topics: ["jobs"] });
-  kafka.failNext("IncrementalAlterConfigs", "GROUP_AUTHORIZATION_FAILED");
-  await openWorker("jobs", () => {}, { brokers: kafka.brokers, group: "mailers" }).worker.waitUntilReady();
-  expect(warning).toHaveBeenCalledWith(expect.stringContaining("share.auto.offset.reset"), expect.anything());
-});

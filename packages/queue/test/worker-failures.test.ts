@@ -139,15 +139,14 @@ it("creates topics that are not compacted, whatever the cluster's default is", a
     expect(await readConfigs(cluster, { type: "topic", name })).toContainEqual(policy);
 });
 
-it("warns of an existing topic that is compacted only by the cluster's default", async () => {
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+it("rejects an existing topic that is compacted only by the cluster's default", async () => {
   const node = await openNode({ configs: { "log.cleanup.policy": "compact" } });
   await node.createTopic({ name: "chosen", configs: { "cleanup.policy": "compact" } });
   await openQueue("chosen", { brokers: node.brokers }).setup();
   await node.createTopic("automatic");
-  await openQueue("automatic", { brokers: node.brokers }).setup();
-  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("automatic is compacted by the cluster's"), {}]]);
+  const queue = openQueue("automatic", { brokers: node.brokers });
+  await expect(queue.add(1)).rejects.toThrow("automatic is compacted by the cluster's");
+  await expect(queue.setup()).rejects.toThrow("automatic is compacted by the cluster's");
 });
 
 it("waits for a broker that does not know the new topic yet", async () => {
@@ -166,13 +165,10 @@ it("waits for a broker that does not know the new topic yet", async () => {
   expect(unknownCount).toBeGreaterThan(1);
 });
 
-it("warns of a compacted dead-letter topic", async () => {
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+it("rejects a compacted dead-letter topic", async () => {
   await openQueue("plain", { brokers }).setup();
   await kafka.createTopic({ name: "dlq.compacted", configs: { "cleanup.policy": "compact,delete" } });
-  await openQueue("compacted", { brokers }).setup();
-  expect(warn.mock.calls).toMatchObject([[expect.stringContaining("dlq.compacted is compacted"), {}]]);
+  await expect(openQueue("compacted", { brokers }).setup()).rejects.toThrow("dlq.compacted is compacted");
 });
 
 it("names the argument of setup() that is invalid", async () => {

@@ -86,7 +86,9 @@ export const GROUP_CONFIGS = {
   "share.isolation.level": choiceConfig({
     choices: ["read_committed", "read_uncommitted"],
     default: "read_uncommitted",
-    doc: "Whether a share group skips aborted records and waits for open transactions (read_committed) or not.",
+    doc:
+      "Whether a share group skips aborted records and waits for open transactions (read_committed) or not. " +
+      "On a job queue, the default is read_committed.",
   }),
   "share.partition.max.record.locks": overrideOf(SHARE_CONFIGS["group.share.partition.max.record.locks"], 100),
   "share.record.lock.duration.ms": overrideOf(SHARE_CONFIGS["group.share.record.lock.duration.ms"], 1000),

@@ -21,6 +21,7 @@ import type { ConsumerGroupOptions } from "./consumer/consumer-group.ts";
 import { GroupCoordinator } from "./group-coordinator.ts";
 import { addGroupHandlers } from "./handlers/add-handlers.ts";
 import type { ShareOffsetSources } from "./handlers/share/describe-share-group-offsets.ts";
+import { RedrivePositions } from "./redrives.ts";
 import { GroupRestorer } from "./restore/group-restorer.ts";
 import { ImageTopicNames } from "./topic-names.ts";
 
@@ -39,6 +40,7 @@ export interface GroupSubsystem extends Subsystem {
   readonly coordinator: GroupCoordinator;
   readonly directory: CoordinatorDirectory;
   readonly restorer: GroupRestorer;
+  readonly redrives: RedrivePositions;
 }
 
 /** The group coordinator, which stores its state in the local partitions of `__consumer_offsets`. */
@@ -47,11 +49,13 @@ export function groupSubsystem(services: ReplicaServices, inputs: GroupInputs): 
   const groups = makeCoordinator(services, directory, inputs);
   followLeadership(services, OFFSETS_TOPIC, groups);
   const restorer = new GroupRestorer(services, directory, groups);
+  const redrives = new RedrivePositions(services, groups);
   return {
     coordinator: groups,
     directory,
     restorer,
-    peerHandlers: restorer.peerHandlers,
+    redrives,
+    peerHandlers: [...restorer.peerHandlers, ...redrives.peerHandlers],
     addHandlers: (add) => addGroupHandlers(add, services, { groups, shareOffsets: inputs.shareOffsets }),
     onMetadata({ after, delta }) {
       if (delta.partitionsChanged.some((change) => change.before === null)) groups.partitionsAdded();

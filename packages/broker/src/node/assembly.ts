@@ -124,8 +124,13 @@ function createSubsystems(node: NodeContext, init: AssemblyInit & { readonly clo
   const shareOffsets = { store: share.store, endOffsets: endOffsetsReader(services) };
   const progress = new QueueProgress({ ...services, ...shareOffsets });
   const schedule = scheduleSubsystem(services, { progress, quotas, appender, scrubber });
-  const queues = queueSubsystem(services, { progress, delivery: share.delivery, scheduler: schedule.scheduler });
-  const retention = retentionSubsystem(services, queues.backlogWatch, {
+  const queues = queueSubsystem(services, {
+    progress,
+    delivery: share.delivery,
+    scheduler: schedule.scheduler,
+    readRedrivePosition: (...request) => groups.redrives.read(...request),
+  });
+  const retention = retentionSubsystem(services, queues.retentionLimits, {
     wal,
     isUpgraded: time.isUpgraded,
   });

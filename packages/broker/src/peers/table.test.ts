@@ -32,5 +32,6 @@ test("the kind bytes stay the same, because nodes of other versions depend on th
     38: "ages",
     39: "paceProducers",
     40: "mirrorProgress",
+    41: "redrivePosition",
   });
 });

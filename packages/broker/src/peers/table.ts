@@ -55,6 +55,7 @@ export const PEER_REQUESTS = table({
 
   // groups/. A share group waits up to 10 seconds for its share coordinators.
   restoreGroup: { kind: 35, timeoutMs: 15_000, moreFollow: true, inParts: false },
+  redrivePosition: { kind: 41, level: LEVELS.safeDefaults, timeoutMs: 5000, moreFollow: true, inParts: false },
 
   // partitions/
   verifyLog: { kind: 10, timeoutMs: "handshake", moreFollow: false, inParts: false },

@@ -143,3 +143,17 @@ test("retention deletes nothing while the progress of a group cannot be read", (
   summarize.mockRestore();
   expect(startOffset()).toBe(8);
 });
+
+test.each([
+  [{}, ["1-1#1"]],
+  [{ "share.isolation.level": "read_uncommitted" }, ["0-1#1"]],
+])("a queue delivers an aborted job only if its group chooses to: %o", (settings, expected) => {
+  const rig = new ShareRig();
+  rig.configure({ ...LISTED, ...settings });
+  rig.client.configure("topic", "jobs", QUEUE);
+  const abort = rig.produceInTransaction();
+  rig.produce([1]);
+  abort();
+  rig.sim.advance(1000);
+  expect(rig.member("a").take()).toEqual(expected);
+});

@@ -1,6 +1,6 @@
 import { errorCodes, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { describeQueue } from "@chronik/kafka-protocol/internal";
-import { queueGroups } from "../metadata/index.ts";
+import { keepsJobs, queueGroups } from "../metadata/index.ts";
 import { findLed, findTopic, type PartitionServices } from "../partitions/index.ts";
 import { duplicatePartitions, type ElementOf, type Handler, handler } from "../requests/index.ts";
 import type { RepeatingJob, Scheduler } from "../schedule/index.ts";
@@ -51,9 +51,18 @@ export function describeQueueHandler(
       if ("error" in led) return { partitionIndex, errorCode: led.error };
       const { key, startOffset } = led.partition;
       const acquiredRecords = groupId === null ? -1 : (delivery.findPartition({ groupId, ...key })?.inFlightCount ?? 0);
-      const isQueue = queueGroups(services.image(), services.image().topics.get(key.topicId)!).length > 0;
+      const topic = services.image().topics.get(key.topicId)!;
+      const isQueue = queueGroups(services.image(), topic).length > 0;
+      const isUndeclaredGroup = groupId !== null && !keepsJobs(services.image(), topic, groupId);
       const state = { acquiredRecords, scheduler: describeScheduler(name) };
-      return { partitionIndex, errorCode: errorCodes.NONE, logStartOffset: startOffset, state, isQueue };
+      return {
+        partitionIndex,
+        errorCode: errorCodes.NONE,
+        logStartOffset: startOffset,
+        state,
+        isQueue,
+        isUndeclaredGroup,
+      };
     };
 
     respond({

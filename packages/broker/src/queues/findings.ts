@@ -36,3 +36,22 @@ export function describeBacklog({ topic, groupId, count, state, isRetained }: Qu
     commands: state === "paused" ? [command("queues", "resume", `--group=${groupId}`, ...topicArgument(topic))] : [],
   });
 }
+
+/** The dead letters of one group of a queue, which retention would have deleted. */
+export interface KeptDeadLetters {
+  /** The dead-letter topic. */
+  readonly topic: string;
+  readonly queue: string;
+  readonly groupId: string;
+}
+
+export function describeKeptDeadLetters({ topic, queue, groupId }: KeptDeadLetters): Finding {
+  return createFinding("unattendedQueue", {
+    isProblem: false,
+    isLocal: true,
+    topic,
+    message: `${topic} keeps records beyond its retention, until group ${groupId} of queue ${queue} has handled its dead letters`,
+    advice: `send them back or discard them; to let them expire instead, set ${QUEUE_ENABLE}=false on ${topic}`,
+    commands: [command("queues", "dead-letters", `--group=${groupId}`, ...topicArgument(queue))],
+  });
+}

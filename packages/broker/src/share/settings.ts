@@ -10,7 +10,7 @@ const NO_CONFIGS: ReadonlyMap<string, string> = new Map();
 
 /**
  * Returns the settings of a group for a topic. On a queue, what the group does not set has a default that loses no job:
- * it starts at the first record, and keeps failed records as dead letters.
+ * it starts at the first record, skips aborted ones, and keeps failed records as dead letters.
  */
 export function settingsFor(
   image: MetadataImage,
@@ -27,6 +27,7 @@ export function settingsFor(
   return {
     ...settings,
     offsetReset: ownGroupConfig("share.auto.offset.reset", configs) ?? "earliest",
+    isReadCommitted: ownGroupConfig("share.isolation.level", configs) !== "read_uncommitted",
     deadLetters: name === "" ? null : { topic: name, copiesRecord, copiesHeaders },
   };
 }

@@ -17,6 +17,8 @@ export interface LedPartition extends TopicPartition {
   readonly state: QueueState | null;
   /** Whether retention stops at unfinished jobs. */
   readonly isQueue: boolean;
+  /** Whether the group of the query could skip or discard jobs. False if the client may not describe it. */
+  readonly isUndeclaredGroup: boolean;
 }
 
 /**
@@ -49,13 +51,13 @@ async function stateOnLeader(
     const starts = new Map(await offsetsOnLeader(cluster, leader, partitions, earliest));
     return partitions.map(({ partition }) => {
       const logStartOffset = starts.get(keyOf({ topic, partition }))!;
-      return { topic, partition, logStartOffset, state: null, isQueue: false };
+      return { topic, partition, logStartOffset, state: null, isQueue: false, isUndeclaredGroup: false };
     });
   }
   return response.topics[0]!.partitions.map(
-    ({ partitionIndex: partition, errorCode, logStartOffset, state, isQueue }) => {
+    ({ partitionIndex: partition, errorCode, logStartOffset, state, isQueue, isUndeclaredGroup }) => {
       cluster.checkResponse(describeQueue, { topic, partition }, { errorCode });
-      return { topic, partition, logStartOffset, state, isQueue };
+      return { topic, partition, logStartOffset, state, isQueue, isUndeclaredGroup };
     },
   );
 }

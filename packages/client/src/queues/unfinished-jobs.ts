@@ -61,13 +61,13 @@ export async function fillWithUnfinishedJobs(
   return null;
 }
 
-/** The records are read as the group reads them: by default, it also runs those of open and aborted transactions. */
+/** The records are read as the group reads them: by default, without those of open and aborted transactions. */
 export async function findSources(cluster: Cluster, { topic, group }: QueueName): Promise<Source[]> {
   const [partitions, configs] = await Promise.all([
     findPartitions(cluster, topic),
     unlessDenied(readGroupConfigs(cluster, group)),
   ]);
-  const isCommitted = valueIn(configs, "share.isolation.level")?.trim().toLowerCase() === "read_committed";
+  const isCommitted = valueIn(configs, "share.isolation.level")?.trim().toLowerCase() !== "read_uncommitted";
   return partitions.map((key) => ({ ...key, group, isolation: isCommitted ? "read_committed" : "read_uncommitted" }));
 }
 

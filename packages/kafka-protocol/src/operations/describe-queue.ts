@@ -53,6 +53,8 @@ export const describeQueue = defineOperation({
             state: struct({ nullable: true, default: null, of: queueState }),
             /** Whether retention stops at unfinished jobs. */
             isQueue: bool({ tag: 0 }),
+            /** Whether the group could skip or discard jobs, because it is not one of the queue's groups. */
+            isUndeclaredGroup: bool({ tag: 1 }),
           },
         }),
       },

@@ -84,11 +84,15 @@ export function isInvalidConfig(error: unknown): error is ClientError {
   return error instanceof ClientError && error.kafkaCode === errorCodes.INVALID_CONFIG;
 }
 
-/** Explains why a cluster has rejected a setting that only Chronik has. Returns other errors unchanged. */
-export function asUnsupported(error: unknown): unknown {
-  if (!isInvalidConfig(error)) return error;
-  const message = `the cluster is Apache Kafka, or has a node with an older version of Chronik (${error.message})`;
-  return new ClientError("REFUSED", message);
+/** Awaits the change of a setting that only Chronik has. Returns false if the cluster does not know it. */
+export async function isSupported(change: Promise<unknown>): Promise<boolean> {
+  try {
+    await change;
+    return true;
+  } catch (error) {
+    if (isInvalidConfig(error)) return false;
+    throw error;
+  }
 }
 
 function toMap(configs: readonly { name: string; value: string | null }[]): Map<string, string | null> {

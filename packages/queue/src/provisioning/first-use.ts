@@ -1,8 +1,9 @@
 /**
  * Creates and declares what a queue lacks, with the defaults of `setup`. It changes no value that is set, and therefore
- * nothing that it may not read. A step that the cluster rejects does not fail the others.
+ * nothing that it may not read. A step that the cluster rejects does not fail the others, because another client may
+ * have taken it. The first use fails if jobs could be skipped or lost in the end.
  */
-import { ClientError, type Cluster, OFFSET_RESET, type QueueName, readQueueState } from "@chronik/client";
+import { type Cluster, OFFSET_RESET, type QueueName } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import {
   ACCEPTS_DEAD_LETTERS,
@@ -13,7 +14,7 @@ import {
   SCHEDULE_TARGET,
 } from "@chronik/kafka-protocol/internal";
 import { scheduleTopicOf } from "../schedule-topic.ts";
-import { checkCompaction } from "./compaction-warnings.ts";
+import { checkCompaction } from "./compaction.ts";
 import {
   configure,
   type NamedResource,
@@ -23,10 +24,11 @@ import {
   type Settings,
 } from "./configs.ts";
 import type { Exclusive } from "./exclusive.ts";
-import { COPY_HEADERS, COPY_RECORD, copyHeaders, declareGroup, queuesOf } from "./group.ts";
+import { COPY_HEADERS, COPY_RECORD, copyHeaders, declareGroup, queuesOf, skipAbortedJobs } from "./group.ts";
 import { type InheritedSettings, inheritSettings } from "./inherited-settings.ts";
 import { hasHadJobs } from "./layout.ts";
-import { RETENTION_RISK, type Readiness, UNDECLARED } from "./readiness.ts";
+import { checkProtection } from "./protection.ts";
+import type { Readiness } from "./readiness.ts";
 import {
   addDeadLetterTopic,
   addQueueTopic,
@@ -34,7 +36,6 @@ import {
   checkPrefix,
   declareTopic,
   enableScheduling,
-  lacksDeadLetters,
   notVisible,
 } from "./topics.ts";
 
@@ -44,6 +45,7 @@ export interface Use {
   readonly group: string | null;
   /** A worker's option. Undefined for a producer, unless it shares that option and it is false. */
   readonly fromBeginning?: boolean;
+  readonly isWorker?: boolean;
   readonly exclusive: Exclusive;
 }
 
@@ -55,11 +57,6 @@ interface Found {
   /** Null if failed jobs are discarded by choice, or if a producer without a group has nothing to create. */
   readonly deadLetters: (Settings & { readonly name: string }) | null;
 }
-
-const MAY_NOT_DECLARE =
-  "the topic is not a queue, and this client may not declare it; call setup() as an administrator";
-const DISCARD_RISK = "failed jobs may not be kept as dead letters";
-const DISCARD_CERTAINTY = "failed jobs are discarded, because the cluster does not support dead letters";
 
 /** Costs one request if the queue is complete, or two if it has a dead-letter topic with another name. */
 export async function prepareQueue(cluster: Cluster, use: Use): Promise<Readiness> {
@@ -92,15 +89,10 @@ function isLinked({ topic, schedule }: Found, name: string): boolean {
 
 async function complete(cluster: Cluster, use: Use, found: Found): Promise<Readiness> {
   const { topic, group } = use;
-  const risks: [risk: string, cause: string][] = [];
-  const attempt = async (risk: string, step: Promise<unknown>): Promise<boolean> => {
-    const cause = await rejectionOf(cluster, step);
-    if (cause !== null) risks.push([lacksDeadLetters(cause) ? DISCARD_CERTAINTY : risk, cause]);
-    return cause === null;
-  };
   const { errorCode } = (await cluster.describe([topic])).topics[0] ?? {};
   // The caller's own request reports that.
-  if (errorCode === errorCodes.INVALID_TOPIC_EXCEPTION) return { scheduleProblem: null, risks };
+  if (errorCode === errorCodes.INVALID_TOPIC_EXCEPTION || errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED)
+    return { scheduleProblem: null, risks: [] };
   const isNew = found.topic.status === "missing" || errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   const isHidden = found.topic.status === "denied" && !isNew;
   // First, because a worker that is already waiting for the topic fixes the group's start offsets when it appears.
@@ -112,45 +104,37 @@ async function complete(cluster: Cluster, use: Use, found: Found): Promise<Readi
     scheduleProblem = await rejectionOf(cluster, addScheduleTopic(cluster, topic, inherited));
   const { deadLetters } = found;
   // A topic that the client may not read is presumably in place, unless the whole queue is new.
-  const hasDeadLetters =
-    deadLetters !== null &&
-    (inherited === null || (deadLetters.status === "denied" && !isNew)
-      ? deadLetters.own.has(ACCEPTS_DEAD_LETTERS)
-      : await attempt(DISCARD_RISK, prepareDeadLetters(cluster, deadLetters, inherited)));
-  let isDeclared = false;
-  if (isHidden) {
-    if (await isKnownAsOrdinary(cluster, topic)) risks.push([RETENTION_RISK, MAY_NOT_DECLARE]);
-  } else {
-    const isPrepared = await attempt(RETENTION_RISK, prepareTopic(cluster, topic, isNew, scheduleProblem === null));
-    isDeclared = isPrepared && found.topic.own.get(QUEUE_ENABLE) !== "false";
-    if (!isLinked(found, topic) && (isPrepared || !isNew))
+  const canPrepare = deadLetters !== null && inherited !== null && (deadLetters.status !== "denied" || isNew);
+  const deadLetterProblem = canPrepare
+    ? await rejectionOf(cluster, prepareDeadLetters(cluster, deadLetters, inherited))
+    : null;
+  const hasDeadLetters = canPrepare ? deadLetterProblem === null : deadLetters?.own.has(ACCEPTS_DEAD_LETTERS) === true;
+  let topicProblem: string | null = `this client lacks DescribeConfigs and AlterConfigs on topic ${topic}`;
+  if (!isHidden) {
+    topicProblem = await rejectionOf(cluster, prepareTopic(cluster, topic, isNew, scheduleProblem === null));
+    if (!isLinked(found, topic) && topicProblem === null)
       scheduleProblem ??= await rejectionOf(cluster, enableScheduling(cluster, topic));
   }
 
-  const topicRisks = [...risks];
-  if (startProblem !== null && use.fromBeginning !== false) risks.push([skipRisk(use), startProblem]);
+  let groupProblem: string | null = null;
   if (group !== null && found.group.status === "found") {
-    if (hasDeadLetters) await attempt(DISCARD_RISK, keepDeadLetters(cluster, { topic, group }, deadLetters.name));
+    const queue = { topic, group };
+    const keeping = hasDeadLetters
+      ? await rejectionOf(cluster, keepDeadLetters(cluster, queue, deadLetters!.name))
+      : null;
     if (!queuesOf(found.group.own).includes(topic))
-      await attempt(RETENTION_RISK, declareGroup(cluster, { topic, group }));
+      groupProblem = await rejectionOf(cluster, joinQueue(cluster, queue));
+    groupProblem ??= keeping;
+  } else if (group !== null) {
+    groupProblem = `this client lacks DescribeConfigs and AlterConfigs on group ${group}`;
   }
-  // The broker derives safe settings for the group that is named after a declared topic.
-  return { scheduleProblem, risks: isDeclared && group === topic ? topicRisks : risks };
+  const problems = { topic: topicProblem, group: groupProblem, start: startProblem, deadLetters: deadLetterProblem };
+  const isOptedOut = found.topic.own.get(QUEUE_ENABLE) === "false";
+  return { scheduleProblem, risks: await checkProtection(cluster, use, { problems, isOptedOut }) };
 }
 
-/** Needs only Describe. If the leader cannot be asked, the caller's own request reports that. */
-async function isKnownAsOrdinary(cluster: Cluster, topic: string): Promise<boolean> {
-  try {
-    return !(await readQueueState(cluster, [{ topic, partition: 0 }], {}))[0]!.isQueue;
-  } catch (error) {
-    if (error instanceof ClientError && !cluster.isAborted) return false;
-    throw error;
-  }
-}
-
-function skipRisk({ group, fromBeginning }: Use): string {
-  const risk = `if group ${group} is new, it skips the existing jobs unless its ${OFFSET_RESET} is earliest`;
-  return fromBeginning ? `${risk} (fromBeginning: false omits this check)` : risk;
+async function joinQueue(cluster: Cluster, queue: QueueName): Promise<void> {
+  if (!(await declareGroup(cluster, queue))) await skipAbortedJobs(cluster, queue.group);
 }
 
 /** Replaces Kafka's default, with which a new group skips the existing records. */
@@ -170,8 +154,7 @@ async function chooseStart(cluster: Cluster, { topic, group, fromBeginning }: Us
 
 async function prepareTopic(cluster: Cluster, topic: string, isNew: boolean, canSchedule: boolean): Promise<void> {
   const outcome = isNew ? await addQueueTopic(cluster, topic, {}, canSchedule) : "existing";
-  if (outcome === "plain") throw new ClientError("REFUSED", UNDECLARED);
-  if (outcome === "declared") return;
+  if (outcome !== "existing") return;
   await checkCompaction(cluster, topic);
   await declareTopic(cluster, topic);
 }

@@ -6,13 +6,13 @@ import { checkInteger, checkText, INT32_MAX, invalid } from "../arguments.ts";
 import { checkOptionNames, SETUP_OPTIONS } from "../option-names.ts";
 import type { BackoffOptions, SetupOptions } from "../types.ts";
 import { warn } from "../warnings.ts";
-import { checkCompaction, checkDeadLetterCompaction } from "./compaction-warnings.ts";
+import { checkCompaction, checkDeadLetterCompaction } from "./compaction.ts";
 import { configure, isInvalidConfig, readGroupConfigs, rejectionOf } from "./configs.ts";
-import { COPY_HEADERS, COPY_RECORD, copyHeaders, declareGroup, queuesOf } from "./group.ts";
+import { COPY_HEADERS, COPY_RECORD, copyHeaders, declareGroup, queuesOf, skipAbortedJobs } from "./group.ts";
 import { inheritSettings } from "./inherited-settings.ts";
 import { adoptLayout } from "./layout.ts";
 import { checkOutcomeLimits, setUpOutcomeTopic } from "./outcome-topic.ts";
-import { RETENTION_RISK, type Readiness, UNDECLARED } from "./readiness.ts";
+import { RETENTION_RISK, type Readiness } from "./readiness.ts";
 import {
   addDeadLetterTopic,
   addQueueTopic,
@@ -133,15 +133,15 @@ export async function setUp(cluster: Cluster, topic: string, options: CheckedSet
   scheduleProblem ??= await rejectionOf(cluster, enableScheduling(cluster, topic));
   await checkCompaction(cluster, topic);
   if (options.outcomes) await setUpOutcomeTopic(cluster, topic, options.outcomes, options.replicationFactor);
-  let topicCause = outcome === "plain" ? UNDECLARED : null;
-  if (outcome === "existing") topicCause = await rejectionOf(cluster, declareTopic(cluster, topic));
+  const hasQueues = outcome === "existing" ? await declareTopic(cluster, topic) : outcome === "declared";
+  if (!hasQueues) {
+    await skipAbortedJobs(cluster, group);
+    return { scheduleProblem, risks: [RETENTION_RISK] };
+  }
   // Declaring the default group would keep all records for it, even if the workers use another group.
-  const isDeclared =
-    queuesOf(current).includes(topic) || (group === topic && topicCause === null && others.length === 0);
-  const groupCause = isDeclared ? null : await rejectionOf(cluster, declareGroup(cluster, { topic, group }));
-  // The broker counts the group that is named after a declared topic.
-  const cause = topicCause ?? (group === topic ? null : groupCause);
-  return { scheduleProblem, risks: cause === null ? [] : [[RETENTION_RISK, cause]] };
+  const isDeclared = queuesOf(current).includes(topic) || (group === topic && others.length === 0);
+  if (!isDeclared) await declareGroup(cluster, { topic, group });
+  return { scheduleProblem, risks: [] };
 }
 
 /** Returns the values to set, null for those to delete, and undefined for those to keep. */

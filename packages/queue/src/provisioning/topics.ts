@@ -5,7 +5,7 @@ import { ACCEPTS_DEAD_LETTERS, QUEUE_ENABLE, SCHEDULE_SOURCE, SCHEDULE_TARGET } 
 import { readScheduleLink, scheduleTopicOf } from "../schedule-topic.ts";
 import type { SetupOptions } from "../types.ts";
 import { warn } from "../warnings.ts";
-import { asUnsupported, configure, isInvalidConfig, readSettings, type Settings } from "./configs.ts";
+import { configure, isInvalidConfig, isSupported, readSettings, type Settings } from "./configs.ts";
 import type { InheritedSettings } from "./inherited-settings.ts";
 
 const DEAD_LETTER_PREFIX = "errors.deadletterqueue.topic.name.prefix";
@@ -41,15 +41,15 @@ export async function addQueueTopic(
   }
 }
 
-/** Declares an existing topic as a queue, unless it has its own value or the client may not read that. */
-export async function declareTopic(cluster: Cluster, topic: string): Promise<void> {
+/** Declares an existing topic as a queue, unless it has its own value. Returns false on Apache Kafka. */
+export async function declareTopic(cluster: Cluster, topic: string): Promise<boolean> {
   const resource = { type: "topic", name: topic } as const;
   const settings = (await readSettings(cluster, [resource]))[0]!;
   if (settings.status === "missing") throw notVisible(topic);
-  if (settings.status === "denied") return;
+  if (settings.status === "denied")
+    throw new ClientError("REFUSED", `this client lacks DescribeConfigs and AlterConfigs on topic ${topic}`);
   if (inheritsDeletion(settings)) await configure(cluster, resource, { [NOT_COMPACTED.name]: NOT_COMPACTED.value });
-  if (settings.own.has(QUEUE_ENABLE)) return;
-  await configure(cluster, resource, { [QUEUE_ENABLE]: true }).catch((error) => Promise.reject(asUnsupported(error)));
+  return settings.own.has(QUEUE_ENABLE) || isSupported(configure(cluster, resource, { [QUEUE_ENABLE]: true }));
 }
 
 /** A later change of the cluster's default would start to compact such a topic. */
@@ -103,6 +103,12 @@ export async function addScheduleTopic(cluster: Cluster, topic: string, inherite
   const advice = "if a producer created it by mistake, delete it and call setup() again";
   warn(`${problem}, so its records are not delivered to ${topic}; ${advice}`);
   throw new ClientError("REFUSED", problem);
+}
+
+/** Explains why a cluster has rejected a schedule topic. Returns other errors unchanged. */
+function asUnsupported(error: unknown): unknown {
+  if (!isInvalidConfig(error)) return error;
+  return new ClientError("REFUSED", `the cluster is Apache Kafka (${error.message})`);
 }
 
 export async function enableScheduling(cluster: Cluster, topic: string): Promise<void> {

@@ -1,18 +1,21 @@
 import { errorCodes, offsetDelete, type RequestOf } from "@chronik/kafka-protocol";
 import { type Handler, handler } from "../../requests/index.ts";
 import type { GroupCoordinator } from "../group-coordinator.ts";
+import { redriveProtection } from "../redrives.ts";
 
 /**
  * OffsetDelete (key 47).
  *
  * Behavior: deletes a group's offsets for topics that it does not subscribe to (KIP-496), and responds after the
  * commit. Subscribed topics get GROUP_SUBSCRIBED_TO_TOPIC, unknown ones UNKNOWN_TOPIC_OR_PARTITION. A non-empty group
- * of another protocol type gets NON_EMPTY_GROUP.
+ * of another protocol type gets NON_EMPTY_GROUP, and the redrive group of an existing queue POLICY_VIOLATION.
  *
  * Version notes: there is only v0.
  */
 export function offsetDeleteHandler(groups: GroupCoordinator): Handler<typeof offsetDelete> {
   return handler(offsetDelete, (request, _context, respond) => {
+    if (redriveProtection(groups.topics, request.groupId) !== null)
+      return respond({ errorCode: errorCodes.POLICY_VIOLATION, topics: [] });
     const wanted = request.topics.map((topic) => wantedOf(topic, groups.topics.partitionCount(topic.name) ?? 0));
     groups.deleteOffsets({ groupId: request.groupId, topics: wanted }, ({ errorCode, topics: deleted }) => {
       const topics = deleted.map(({ topic: name, errors }, index) => {

@@ -2,14 +2,11 @@ import { errorCodes } from "@chronik/kafka-protocol";
 import {
   countRemaining,
   DEAD_LETTER_TOPIC,
-  decodeProgress,
   parseRedriveGroupId,
-  type RedriveProgress,
   redriveGroupId,
-  truncateProgress,
 } from "@chronik/kafka-protocol/internal";
-import { type CommittedOffset, rewound } from "../../groups/index.ts";
-import { firstLostOffset, type PartitionImage, type TopicImage, topicNamed } from "../../metadata/index.ts";
+import { type CommittedOffset, redriveProgress } from "../../groups/index.ts";
+import { type TopicImage, topicNamed } from "../../metadata/index.ts";
 import type { Metric, Sample } from "../../metrics/index.ts";
 import type { GroupSource } from "./group-metrics.ts";
 
@@ -51,13 +48,6 @@ function* samplesOf(source: GroupSource): Iterable<Sample> {
   }
 }
 
-/** Returns the part of the progress that refers to records that the partition still has. */
-function progressIn(topicId: string, image: PartitionImage, commit: CommittedOffset): RedriveProgress {
-  const { progress, history } = decodeProgress(rewound(commit, image));
-  if (history === null) return progress;
-  return history.topicId === topicId ? truncateProgress(progress, firstLostOffset(image, history.leaderEpoch)) : [];
-}
-
 function* remaining(
   source: GroupSource,
   labels: Sample["labels"],
@@ -69,7 +59,7 @@ function* remaining(
     const { partition } = image;
     const log = source.offsets(topicId, partition);
     const commit = commits?.get(partition);
-    const progress = commit === undefined ? [] : progressIn(topicId, image, commit);
+    const progress = commit === undefined ? [] : redriveProgress(topicId, image, commit);
     value +=
       log === undefined
         ? Number.NaN

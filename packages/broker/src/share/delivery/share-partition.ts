@@ -259,6 +259,10 @@ export class SharePartition implements PartitionContext, SharePartitionView {
     });
   }
 
+  get isReadCommitted(): boolean {
+    return this.#settings().isReadCommitted;
+  }
+
   #settings(): ShareGroupSettings {
     return this.ports.settings(this.key);
   }

@@ -110,10 +110,9 @@ export class PendingShareFetch {
 
   /** Returns reads for as many partitions as it takes to reach `maxRecords`. */
   #collectOffers(): OfferedRecords[] {
-    const { services, delivery } = this.#node;
+    const { services } = this.#node;
     const { request, context, session } = this.#received;
     const rules = {
-      isolationLevel: delivery.settings(session.groupId).isReadCommitted ? READ_COMMITTED : 0,
       minBytes: Math.min(request.minBytes, this.#budget.responseBytesMax),
       consumer: session,
       bytesMax: this.#budget.responseBytesMax,
@@ -134,7 +133,8 @@ export class PendingShareFetch {
       source.lastError = errorCodes.NONE;
       const offer = recordsLeft > 0 ? share.offer() : null;
       if (offer === null || (offer.isIsolated && parts.length > 0)) continue;
-      const part = new OfferedRecords(source, share, offer, recordsLeft, rules);
+      const isolationLevel = share.isReadCommitted ? READ_COMMITTED : 0;
+      const part = new OfferedRecords(source, share, offer, recordsLeft, { ...rules, isolationLevel });
       // A slow object store must not keep the other partitions from being served.
       if (part.awaitsTier) continue;
       parts.push(part);

@@ -1,18 +1,18 @@
-/** Warns of compacted topics, which can lose jobs. A topic whose configuration may not be read is not checked. */
+/** Rejects compacted topics, which can lose jobs. A topic whose configuration may not be read is not checked. */
 import { ClientError, type Cluster, isRetriableError, readCompaction, withRetries } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 
 /** A queue whose own configuration enables compaction is meant to replace jobs. */
 export async function checkCompaction(cluster: Cluster, topic: string): Promise<void> {
   if ((await awaitCompaction(cluster, topic)) !== "inherited") return;
-  warnOfCompaction(
+  throw compacted(
     `${topic} is compacted by the cluster's default, so a job can replace a waiting one with the same key`,
   );
 }
 
 export async function checkDeadLetterCompaction(cluster: Cluster, topic: string): Promise<void> {
   if (!["own", "inherited"].includes(await awaitCompaction(cluster, topic))) return;
-  warnOfCompaction(
+  throw compacted(
     `${topic} is compacted, so it keeps only the last dead letter of each key and rejects those without one`,
   );
 }
@@ -26,6 +26,6 @@ function awaitCompaction(cluster: Cluster, topic: string): ReturnType<typeof rea
   });
 }
 
-function warnOfCompaction(problem: string): void {
-  process.emitWarning(`${problem}; set its cleanup.policy to delete`, { type: "QueueWarning" });
+function compacted(problem: string): ClientError {
+  return new ClientError("REFUSED", `${problem}; set its cleanup.policy to delete`);
 }
