@@ -2,7 +2,7 @@ import { ACCEPTS_DEAD_LETTERS, QUEUE_ENABLE, redriveGroupId } from "@chronik/kaf
 import { ownTopicConfig } from "../config/index.ts";
 import type { RedrivePositions } from "../groups/index.ts";
 import { mapConcurrently } from "../map-concurrently.ts";
-import { queueGroups, type TopicImage } from "../metadata/index.ts";
+import { type MetadataImage, queueGroups, type TopicImage } from "../metadata/index.ts";
 import type { Partition, RetentionLimit, RetentionLimits } from "../partitions/index.ts";
 import type { Services } from "../requests/index.ts";
 import { settingsFor } from "../share/index.ts";
@@ -23,6 +23,8 @@ interface Unhandled extends KeptDeadLetters {
 export class DeadLetterRetention implements RetentionLimits {
   readonly #options: DeadLetterRetentionOptions;
   readonly #kept = new WeakMap<Partition, KeptDeadLetters>();
+  /** The queues by dead-letter topic. */
+  readonly #indexes = new WeakMap<MetadataImage, Map<string | undefined, TopicImage[]>>();
 
   constructor(options: DeadLetterRetentionOptions) {
     this.#options = options;
@@ -62,9 +64,16 @@ export class DeadLetterRetention implements RetentionLimits {
     const configs = image.topics.get(key.topicId)?.configs;
     if (configs === undefined || !ownTopicConfig(ACCEPTS_DEAD_LETTERS, configs)) return [];
     if (ownTopicConfig(QUEUE_ENABLE, configs) === false) return [];
-    const writesHere = (queue: TopicImage) =>
-      queueGroups(image, queue).some(({ groupId }) => this.#deadLetterTopicOf(queue, groupId) === topic);
-    return [...image.topics.values()].filter(writesHere);
+    return this.#indexes.getOrInsertComputed(image, () => this.#indexOf(image)).get(topic) ?? [];
+  }
+
+  #indexOf(image: MetadataImage): Map<string | undefined, TopicImage[]> {
+    const index = new Map<string | undefined, TopicImage[]>();
+    for (const queue of image.topics.values()) {
+      const names = queueGroups(image, queue).map(({ groupId }) => this.#deadLetterTopicOf(queue, groupId));
+      for (const name of new Set(names)) index.getOrInsert(name, []).push(queue);
+    }
+    return index;
   }
 
   #deadLetterTopicOf({ topicId }: TopicImage, groupId: string): string | undefined {
