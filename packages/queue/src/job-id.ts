@@ -23,8 +23,8 @@ const CHOICES =
 export function checkOwnJobId(value: unknown): string {
   const id = checkId("jobId", value);
   if (!isGeneratedId(id)) return id;
-  const problem = `jobId ${JSON.stringify(id)} has the form of an id that the queue generates, so it could name two jobs`;
-  throw new TypeError(`${problem}; add a prefix, as in ${JSON.stringify(`job-${id}`)}`);
+  const problem = `jobId ${JSON.stringify(id)} has the form of an id that the queue generates`;
+  throw new TypeError(`${problem}, so it could name two jobs; add a prefix, as in ${JSON.stringify(`job-${id}`)}`);
 }
 
 /**

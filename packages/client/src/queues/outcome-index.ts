@@ -225,8 +225,8 @@ export class OutcomeIndex {
 }
 
 /**
- * A worker can crash after it has freed a job's id, and before it acknowledges the job. The job then runs again, and its
- * second outcome must not replace or reveal anything if a later job has taken the id meanwhile.
+ * A worker can crash after it has freed a job's id, and before it acknowledges the job. The job then runs again, and
+ * its second outcome must not replace or reveal anything if a later job has taken the id meanwhile.
  */
 function isLateRepetition({ outcomes, replaced, claims }: Scan, entry: OutcomeEntry): boolean {
   const { id, runId } = entry;

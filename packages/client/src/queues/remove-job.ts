@@ -41,9 +41,9 @@ const scans = new SharedScan<JobQuery, Matches>();
  * - True: no worker of the group holds the job, and none will start it. A delayed job is removed for all groups.
  * - False: the job is active, finished or unknown. The `jobId` of a finished job is freed too.
  *
- * After a change of leader or a worker's lost connection, it waits until the locks from before have expired. It reads all
- * waiting and active jobs, or only the new ones for the position of a job that was never delivered. It needs Read on the
- * topic and on the group, and for a delayed job or an id, Write on the topic and on the schedule topic.
+ * After a change of leader or a worker's lost connection, it waits until the locks from before have expired. It reads
+ * all waiting and active jobs, or only the new ones for the position of a job that was never delivered. It needs Read
+ * on the topic and on the group, and for a delayed job or an id, Write on the topic and on the schedule topic.
  *
  * @throws ClientError, also if the id names several jobs. If it is retriable, the job may have been removed.
  */

@@ -52,7 +52,7 @@ export class OutcomeClaims {
     this.#access = new FreshRead(() => withDeadline(timeoutMs, () => this.#readAccess()));
   }
 
-  /** Rejects if the client lacks a permission that it would need after adding the jobs. Returns null after a success. */
+  /** Rejects if the client lacks a permission that it needs after adding the jobs. Returns null after a success. */
   check(records: readonly JobRecord[]): Promise<unknown> | null {
     const unchecked = records.filter(
       (record) => record.jobId !== undefined && !this.#checked.has(keepsOutcome(record)),
@@ -84,7 +84,8 @@ export class OutcomeClaims {
     } catch (error) {
       this.#checked.clear();
       const { message, cause, code = null } = publicError(error) as QueueError;
-      const problem = `job ${added[0]!.jobId} of ${this.#topic} was added, but an earlier outcome with its id may be visible`;
+      const job = `job ${added[0]!.jobId} of ${this.#topic}`;
+      const problem = `${job} was added, but an earlier outcome with its id may be visible`;
       throw new QueueError(`${problem}: ${message}`, { retriable: true, code, cause });
     }
   }
