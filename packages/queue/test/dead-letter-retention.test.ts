@@ -44,6 +44,22 @@ it("keeps dead letters beyond the retention until they are handled, on whichever
   await untilStartAt(3);
 });
 
+it("releases a shared dead-letter topic once each of its queues has discarded all", async () => {
+  const kafka = await openNode();
+  const { brokers } = kafka;
+  const idle = openQueue("idle", { brokers });
+  for (const queue of [idle, openQueue("jobs", { brokers })]) await queue.setup({ deadLetterTopic: "dlq.all" });
+  await (await fail("jobs", 1, { brokers })).discardDeadLetters({ all: true });
+  const startAfterWeeks = async () => {
+    await kafka.advanceTime(WEEKS_MS);
+    return (await findOffsets(admin, [{ topic: "dlq.all", partition: 0 }], EARLIEST)).values().next().value;
+  };
+  const admin = adminOf(kafka);
+  expect(await startAfterWeeks()).toBe(0);
+  expect(await idle.discardDeadLetters({ all: true })).toMatchObject({ discarded: 0 });
+  await until(async () => (await startAfterWeeks()) === 1);
+});
+
 it("rejects the deletion of a redrive group while its queue exists", async () => {
   const kafka = await openNode();
   const queue = await fail("jobs", 1, { brokers: kafka.brokers });

@@ -131,7 +131,8 @@ export async function discardCommand(topic: string, flags: DiscardFlags, output:
     // Jobs may have failed while the question was open. The user has confirmed only this many.
     const selection =
       only === null ? ({ all: true, limit: count } as const) : { id: only.deadLetterId!, timeMs: only.time };
-    const result = count === 0 ? { discarded: 0 } : await discardDeadLetters(cluster, queue, selection);
+    // Even with none to discard, this lets retention pass the dead letters of other queues in a shared topic.
+    const result = await discardDeadLetters(cluster, queue, selection);
     const { discarded } = result;
     const missing = mergeMissing(found, result);
     const line = `discarded ${counted(discarded, "dead letter")} of ${nameOf(queue)}`;

@@ -44,8 +44,8 @@ export async function discardDeadLetters(
   if ((selection.all === true) === (selection.id !== undefined)) {
     throw new ClientError("REFUSED", "select the dead letters to discard with either id or all: true");
   }
-  if (selection.all === true) checkLimit(selection.limit ?? Number.POSITIVE_INFINITY);
-  else checkJobId(selection.id);
+  if (selection.all !== true) checkJobId(selection.id);
+  else if (selection.limit !== 0) checkLimit(selection.limit ?? Number.POSITIVE_INFINITY);
   await findPartitions(cluster, queue.topic);
   const partitions = new PartialRead();
   const discarded = await inTurn(queue, async () => {
@@ -83,12 +83,12 @@ async function discardAll(
   let discarded = 0;
   for (const log of logs) {
     for await (const { letters, nextOffset } of partitions.pages(log, readPages(cluster, log))) {
-      if (letters.length === 0) continue;
+      // A page without letters is passed too, because retention waits for every queue that shares the topic.
       const count = Math.min(letters.length, limit - discarded);
       await freeIdsOfDeadJobs(cluster, log.queue, letters.slice(0, count), false);
       await addProgress(cluster, log, [[0, letters[count]?.offset ?? nextOffset]]);
       discarded += count;
-      if (discarded === limit) return discarded;
+      if (count < letters.length) return discarded;
     }
   }
   return discarded;
