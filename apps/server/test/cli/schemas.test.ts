@@ -212,14 +212,17 @@ describe("records with a schema", () => {
     await expect(produce("paid", text, { json: true, encode: true })).rejects.toThrow('no message "p.Canceled"');
   });
 
-  it("cause one warning if they have a Protobuf field that their schema does not declare", async () => {
+  it("fail with one message if they have a Protobuf field that their schema does not declare", async () => {
     const { id } = (await register("extra-value", "extra.proto", "message M { optional int32 a = 1; }")) as {
       id: number;
     };
     const value = String.fromCharCode(0, 0, 0, 0, id, 0, 8, 1, 16, 2);
     await kafka.createTopic({ name: "extra", records: [value, value] });
-    expect(await consume("extra", { decode: true })).toEqual({ code: 0, text: '{"a":1}\n{"a":1}\n' });
+    expect(await consume("extra", { decode: true })).toEqual({ code: 1, text: '{"a":1}\n{"a":1}\n' });
     expect(notes.filter((line) => line.includes("omits field 2 of M"))).toHaveLength(1);
+    const { code, text } = await consume("extra", { decode: true, json: true });
+    expect([code, text.includes("valueDecoded")]).toEqual([1, false]);
+    await expect(produce("extra", text, { json: true, encode: true })).rejects.toThrow(/not decoded.*field 2 of M/);
   });
 
   it("stop produce at the first line that does not match, and create no topic without a schema", async () => {

@@ -188,3 +188,11 @@ test("a field's path passes through unions, but not through records and maps tha
     expect(await offsetsOf(admin, `field=${field}`), field).toHaveLength(hits.includes(field) ? 1 : 0);
   }
 });
+
+test("marks a record that has a field which its schema does not declare", async () => {
+  const client = new RegistryClient((request) => node.registry!.request(request, "node"));
+  const schema = "message M { optional int32 a = 1; }";
+  const id = await client.register("extra", { schemaType: "PROTOBUF", schema, references: [] });
+  await append(writeFrame(id, Buffer.of(0, 8, 1, 16, 2)));
+  expect(JSON.stringify((await admin.get(RECORDS)).body)).toContain(`"error":"the JSON would omit field 2 of M`);
+});

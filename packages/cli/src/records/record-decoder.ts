@@ -12,10 +12,10 @@ import {
 import { isExpected, note } from "../note.ts";
 import { isSerdeError, type Registry } from "../schemas/open-registry.ts";
 
-/** The result for a key or value that has a schema id. */
+/** The result for a key or value that has a schema id. If only a part was decoded, it has both `json` and `error`. */
 export type Decoding = { readonly schema: SchemaId } & (
   | (Decoded & { readonly units?: Units })
-  | { readonly error: string }
+  | { readonly error: string; readonly json?: string }
 );
 
 export interface PrintedRecord extends ConsumedRecord {
@@ -24,6 +24,8 @@ export interface PrintedRecord extends ConsumedRecord {
 
 /** Further failures are only counted, since every record of a topic may fail for its own reason. */
 const NOTES_MAX = 5;
+/** Maximum number of omissions that the error of one key or value lists. */
+const LOSSES_MAX = 20;
 
 /** Decodes the keys and values that have a schema id, and reports those that it cannot decode in full. */
 export class RecordDecoder {
@@ -32,7 +34,6 @@ export class RecordDecoder {
   readonly #findRegistry: () => Promise<Registry | null>;
   #registry: Promise<Registry | null> | undefined;
   readonly #reasons = new Set<string>();
-  readonly #losses = new Set<string>();
   /** Number of records with a key or value that could not be decoded. */
   failed = 0;
 
@@ -63,22 +64,27 @@ export class RecordDecoder {
     const { schema } = frame;
     const where = (): string =>
       `${part} at ${record.topic}-${record.partition} offset ${record.offset} (schema ${describeSchemaId(schema)})`;
+    const fail = (error: string): Decoding => {
+      if (addReason(this.#reasons, error)) note(`cannot decode the ${where()}: ${error}`);
+      return { schema, error };
+    };
+    const losses = new Set<string>();
     const onLoss = (loss: string): void => {
-      if (addReason(this.#losses, loss))
-        note(`the decoded ${where()} omits ${loss}; encoding it again loses that data`);
+      losses.add(losses.size < LOSSES_MAX || losses.has(loss) ? loss : "more data");
     };
     try {
       this.#registry ??= this.#findRegistry();
       const registry = await this.#registry;
+      if (registry === null) return null;
       const subject = `${record.topic}-${part}`;
       const { units, onUnit } = collectUnits();
       const options = { ...this.#options, onLoss, onUnit, subject };
-      return registry && { schema, units, ...(await registry.codec.decode(frame, options)) };
+      const decoded = await registry.codec.decode(frame, options);
+      if (losses.size === 0) return { schema, units, ...decoded };
+      return { ...fail(`the JSON omits ${[...losses].join("; ")}`), json: decoded.json };
     } catch (error) {
       if (!isSerdeError(error) && !isExpected(error as Error)) throw error;
-      const { message } = error as Error;
-      if (addReason(this.#reasons, message)) note(`cannot decode the ${where()}: ${message}`);
-      return { schema, error: message };
+      return fail((error as Error).message);
     }
   }
 }

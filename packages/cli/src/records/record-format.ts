@@ -54,7 +54,7 @@ export function chooseFormat(flags: FormatFlags): RecordFormat {
 /** Returns a key or value as JSON if it was decoded, and otherwise as it is stored. */
 function contentOf(record: PrintedRecord, part: "key" | "value"): Uint8Array {
   const decoding = record.decoded?.[part];
-  return decoding !== undefined && "json" in decoding ? Buffer.from(decoding.json) : (record[part] ?? NOTHING);
+  return decoding?.json !== undefined ? Buffer.from(decoding.json) : (record[part] ?? NOTHING);
 }
 
 function compileTemplate(template: string): RecordFormat {

@@ -86,7 +86,10 @@ export interface DecodeOptions {
    * (`$.items[].price`) and what its number counts (`decimal with scale 2`, `timestamp-millis`).
    */
   readonly onUnit?: (path: string, unit: string) => void;
-  /** Called with a description of each part of a Protobuf message that the JSON lacks, such as an undeclared field. */
+  /**
+   * Called with a description of each part of the data that the JSON cannot represent, such as an undeclared Protobuf
+   * field or a repeated key. Without this option, such data is an `InvalidDataError`.
+   */
   readonly onLoss?: (description: string) => void;
 }
 
@@ -112,4 +115,17 @@ export class InvalidSchemaError extends Error {
 /** Data does not match its schema. */
 export class InvalidDataError extends Error {
   override readonly name = "InvalidDataError";
+}
+
+export type OnLoss = NonNullable<DecodeOptions["onLoss"]>;
+
+/** The default of {@link DecodeOptions.onLoss}. */
+export function rejectLoss(description: string): never {
+  throw new InvalidDataError(`the JSON would omit ${description}`);
+}
+
+/** Describes the loss of a key that an object or map has more than once. */
+export function describeRepeatedKey(key: string, owner: string): string {
+  const shown = JSON.stringify(key.slice(0, 100)) + (key.length > 100 ? "…" : "");
+  return `a value of the repeated key ${shown} in ${owner}`;
 }

@@ -18,6 +18,8 @@ export interface JsonDocument {
   readonly value: Json;
   /** The number of objects and arrays. */
   readonly containerCount: number;
+  /** The names that an object has more than once. */
+  readonly repeatedNames: ReadonlySet<string>;
   /**
    * Returns "line 3, column 7" for an object or array of this document, or for its member or element `key`. It scans
    * the text, so call it only to report an error.
@@ -55,6 +57,7 @@ export function parseJson(
   return {
     value,
     containerCount: reader.containerCount,
+    repeatedNames: reader.repeatedNames,
     positionOf(parent, key) {
       const start = reader.startOf(parent);
       if (start === undefined) return describePosition(text, 0);
@@ -81,6 +84,7 @@ const ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y;
 
 /** Builds values directly. A syntax tree with positions would take about 500 times the memory of a dense text. */
 class Reader {
+  readonly repeatedNames = new Set<string>();
   readonly #text: string;
   readonly #Failure: FailureClass;
   readonly #isLenient: boolean;
@@ -139,7 +143,10 @@ class Reader {
     let container: JsonObject | Json[];
     if (this.#text[start] === "{") {
       const members = new Map<string, Json>();
-      this.#forEachMember((name) => members.set(name as string, this.readValue(depth + 1)));
+      this.#forEachMember((name) => {
+        if (members.has(name as string)) this.repeatedNames.add(name as string);
+        members.set(name as string, this.readValue(depth + 1));
+      });
       container = members;
     } else {
       const elements: Json[] = [];

@@ -69,7 +69,7 @@ export class RecordCodec {
    * Converts a key or value, as `readFrame` returns it, to JSON text.
    *
    * @throws RegistryError if the schema cannot be fetched, InvalidSchemaError if it cannot be parsed, or
-   *   InvalidDataError if the data does not match it.
+   *   InvalidDataError if the data does not match it, or if the JSON would omit data and there is no `onLoss`.
    */
   async decode({ schema, payload }: Frame, options?: DecodeOptions & InSubject): Promise<Decoded> {
     const { schemaType, parsed } = await this.#cached(schema, options?.subject);

@@ -1,7 +1,7 @@
 /** Converts Avro's binary encoding to its JSON encoding. */
 import { Buffer, isUtf8 } from "node:buffer";
 import { shortestFloat } from "../float.ts";
-import { type DecodeOptions, InvalidDataError } from "../format.ts";
+import { type DecodeOptions, describeRepeatedKey, InvalidDataError, type OnLoss, rejectLoss } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { toReadable } from "./logical/convert.ts";
 import { unitOf } from "./logical/logical-type.ts";
@@ -17,13 +17,15 @@ class Decoder {
   readonly #logicalTypes: boolean;
   readonly #onUnion: DecodeOptions["onUnion"];
   readonly #onUnit: DecodeOptions["onUnit"];
+  readonly #onLoss: OnLoss;
   /** The enclosing field names, with null for an array or a map. */
   readonly #path: (string | null)[] = [];
   #offset = 0;
   #output = "";
   #values = 0;
 
-  constructor(payload: Uint8Array, { logicalTypes = false, onUnion, onUnit }: DecodeOptions) {
+  constructor(payload: Uint8Array, { logicalTypes = false, onUnion, onUnit, onLoss = rejectLoss }: DecodeOptions) {
+    this.#onLoss = onLoss;
     this.#onUnit = onUnit;
     this.#onUnion = onUnion;
     this.#logicalTypes = logicalTypes;
@@ -68,19 +70,28 @@ class Decoder {
   #collection({ kind, element }: CollectionType, depth: number): void {
     let separator = "";
     this.#emit(kind === "array" ? "[" : "{");
-    this.#path.push(null);
+    const keys = kind === "array" ? undefined : new Set<string>();
     for (let count = Number(this.#integer(64)); count !== 0; count = Number(this.#integer(64))) {
       // A negative count is followed by the size of the block in bytes.
       if (count < 0) this.#integer(64);
       this.#checkValuesLeft(Math.abs(count));
       for (let left = Math.abs(count); left > 0; left--) {
-        this.#emit(kind === "array" ? separator : `${separator}${this.#string()}:`);
+        this.#emit(keys ? `${separator}${this.#key(keys)}:` : separator);
+        this.#path.push(null);
         this.#value(element, depth + 1);
+        this.#path.pop();
         separator = ",";
       }
     }
-    this.#path.pop();
     this.#emit(kind === "array" ? "]" : "}");
+  }
+
+  /** Reads the key of a map entry. A repeated key is a loss, because JSON parsers keep only one of its values. */
+  #key(seen: Set<string>): string {
+    const key = this.#string();
+    if (seen.has(key)) this.#onLoss(describeRepeatedKey(JSON.parse(key), `the map ${this.#pathText()}`));
+    seen.add(key);
+    return key;
   }
 
   #branch(type: AvroType, depth: number): void {
@@ -130,8 +141,12 @@ class Decoder {
   #readable(type: AvroType, value: bigint | Buffer): string | undefined {
     const readable = this.#logicalTypes ? toReadable(type, value) : undefined;
     const unit = readable === undefined && this.#onUnit ? unitOf(type) : undefined;
-    if (unit) this.#onUnit!(`$${this.#path.map((name) => (name === null ? "[]" : `.${name}`)).join("")}`, unit);
+    if (unit) this.#onUnit!(this.#pathText(), unit);
     return readable;
+  }
+
+  #pathText(): string {
+    return `$${this.#path.map((name) => (name === null ? "[]" : `.${name}`)).join("")}`;
   }
 
   #string(): string {

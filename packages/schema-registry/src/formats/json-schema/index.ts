@@ -1,5 +1,13 @@
 /** JSON Schema, drafts 4, 6, 7, 2019-09 and 2020-12. A payload is JSON text in UTF-8. */
-import { InvalidDataError, InvalidSchemaError, type ParsedSchema, type SchemaSource } from "../format.ts";
+import {
+  type DecodeOptions,
+  describeRepeatedKey,
+  InvalidDataError,
+  InvalidSchemaError,
+  type ParsedSchema,
+  rejectLoss,
+  type SchemaSource,
+} from "../format.ts";
 import { parseJson, printJson } from "../json-text.ts";
 import { LIMITS, scaleLimit } from "../limits.ts";
 import { createBudget } from "./budget.ts";
@@ -56,14 +64,16 @@ class JsonSchema implements ParsedSchema {
     }
   }
 
-  decode(payload: Uint8Array): string {
+  decode(payload: Uint8Array, { onLoss = rejectLoss }: DecodeOptions = {}): string {
     let text: string;
     try {
       text = new TextDecoder("utf-8", { fatal: true }).decode(payload);
     } catch {
       throw new InvalidDataError("the payload is not valid UTF-8");
     }
-    return printJson(parseJson(text, InvalidDataError).value);
+    const { value, repeatedNames } = parseJson(text, InvalidDataError);
+    for (const name of repeatedNames) onLoss(describeRepeatedKey(name, "an object"));
+    return printJson(value);
   }
 
   encode(json: string): Uint8Array {

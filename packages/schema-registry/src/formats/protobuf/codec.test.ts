@@ -70,7 +70,9 @@ test("keeps the bytes of an Any whose type only the encoding schema knows", () =
 
 test("merges the occurrences of a message, and keeps the last field of a oneof", () => {
   const merged = parse('syntax = "proto3"; message M { M m = 1; oneof o { int32 a = 2; int32 b = 3; } bool c = 4; }');
-  expect(merged.decode(hex("000a0220010a0410011800"))).toBe('{"m":{"b":0,"c":true}}');
+  const losses: string[] = [];
+  const json = merged.decode(hex("000a0220010a0410011800"), { onLoss: (loss) => losses.push(loss) });
+  expect([json, losses]).toEqual(['{"m":{"b":0,"c":true}}', [expect.stringContaining("M.a")]]);
 });
 
 test("reads a group whether the schema declares it as a group or, as the Java serializer does, as a message", () => {

@@ -8,7 +8,7 @@ import { Buffer } from "node:buffer";
 import { create, type DescField, type DescMessage, type Registry, ScalarType, toJsonString } from "@bufbuild/protobuf";
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { shortestFloat } from "../float.ts";
-import { type DecodeOptions, InvalidDataError } from "../format.ts";
+import { type DecodeOptions, describeRepeatedKey, InvalidDataError, type OnLoss, rejectLoss } from "../format.ts";
 import { LIMITS } from "../limits.ts";
 import { type AnyField, fieldsOf, omitsZero, requiredFieldsOf, scalarTypeOf } from "./fields.ts";
 import { isZero, printEnum, printScalar, readScalar, type Scalar, wireTypeOf } from "./scalars.ts";
@@ -33,10 +33,10 @@ type Values = Map<AnyField, Scalar[]>;
 class Decoder {
   readonly #registry: Registry;
   readonly #shortensFloats: boolean;
-  readonly #onLoss: DecodeOptions["onLoss"];
+  readonly #onLoss: OnLoss;
   #nameCharacters = 0;
 
-  constructor(registry: Registry, { logicalTypes = false, onLoss }: DecodeOptions) {
+  constructor(registry: Registry, { logicalTypes = false, onLoss = rejectLoss }: DecodeOptions) {
     this.#shortensFloats = logicalTypes;
     this.#onLoss = onLoss;
     this.#registry = registry;
@@ -50,7 +50,7 @@ class Decoder {
     switch (form) {
       case "string":
         if (type.name === "FieldMask") return this.#fieldMask((values.get(type.fields[0]!) ?? []) as string[]);
-        return toJsonString(type, create(type, scalarsOf(values)));
+        return printTime(type, values);
       case "any":
         return this.#any(values, depth);
       case "field":
@@ -58,7 +58,7 @@ class Decoder {
       case "value": {
         const [[field, value] = []] = values;
         if (!field) return "null";
-        if (typeof value![0] === "number" && !Number.isFinite(value![0])) {
+        if (typeof value![0] === "number" && (field.enum ? value![0] !== 0 : !Number.isFinite(value![0]))) {
           throw new InvalidDataError(`a ${type.typeName} must have a value that JSON can represent`);
         }
         return this.#field(field, value!, depth);
@@ -72,8 +72,16 @@ class Decoder {
     const missing = requiredFieldsOf(type).find((field) => !values.has(field));
     if (missing) throw new InvalidDataError(`the required ${missing} is not set`);
     const rank = (field: AnyField) => (field.kind === "field" ? field.number : 2 ** 32);
-    return [...values]
-      .filter(([field, list]) => list.length > 0 && !(isSingularScalar(field) && omitsZero(field) && isZero(list[0]!)))
+    const printed = [...values].filter(
+      ([field, list]) => list.length > 0 && !(isSingularScalar(field) && omitsZero(field) && isZero(list[0]!)),
+    );
+    // In proto2, two fields can have one JSON name.
+    const names = new Set<string>();
+    for (const [{ jsonName }] of printed) {
+      if (names.has(jsonName)) this.#onLoss(describeRepeatedKey(jsonName, type.typeName));
+      names.add(jsonName);
+    }
+    return printed
       .sort(([a], [b]) => rank(a) - rank(b))
       .map(([field, list]) => `${this.#name(JSON.stringify(field.jsonName))}:${this.#field(field, list, depth)}`);
   }
@@ -91,7 +99,7 @@ class Decoder {
 
   /** Converts the paths to camel case as Java does, even if that cannot be reversed. */
   #fieldMask(paths: string[]): string {
-    if (paths.some((path) => /^$|[A-Z,]|_(?![a-z])/.test(path))) this.#onLoss?.("the spelling of a FieldMask path");
+    if (paths.some((path) => /^$|[A-Z,]|_(?![a-z])/.test(path))) this.#onLoss("the spelling of a FieldMask path");
     const lower = paths
       .filter(Boolean)
       .join()
@@ -109,11 +117,11 @@ class Decoder {
         if (wireType === WireType.StartGroup && type.proto.options?.messageSetWireFormat) {
           throw new InvalidDataError(`${type.typeName} uses message_set_wire_format, which is not supported`);
         }
-        this.#onLoss?.(`field ${number} of ${type.typeName}, which the schema does not declare`);
+        this.#onLoss(`field ${number} of ${type.typeName}, which the schema does not declare`);
         reader.skip(wireType, number);
         continue;
       }
-      const list = isSingularScalar(field) ? [] : (values.get(field) ?? []);
+      const list = values.get(field) ?? [];
       if (field.fieldKind === "map") list.push(readMessage(reader, field, wireType));
       else readValues(reader, field, wireType, list, this.#onLoss);
       // A reader ignores the values that a closed enum does not have.
@@ -121,7 +129,11 @@ class Decoder {
       values.set(field, list);
       if (!field.oneof) continue;
       selected ??= new Map();
-      if (selected.get(field.oneof) !== field) values.delete(selected.get(field.oneof)!);
+      const previous = selected.get(field.oneof);
+      if (previous !== undefined && previous !== field) {
+        this.#onLoss(`${previous}, which a later field of its oneof replaces`);
+        values.delete(previous);
+      }
       selected.set(field.oneof, field);
     }
     return values;
@@ -133,7 +145,9 @@ class Decoder {
     const entries = new Map<string, Scalar[]>();
     for (const bytes of values) {
       const entry = readEntry(field, bytes as Uint8Array, this.#onLoss);
-      if (entry) entries.set(entry.key, entry.value);
+      if (!entry) continue;
+      if (entries.has(entry.key)) this.#onLoss(describeRepeatedKey(entry.key, `${field}`));
+      entries.set(entry.key, entry.value);
     }
     const members = Array.from(
       entries,
@@ -173,24 +187,44 @@ function scalarsOf(values: Values): Record<string, Scalar> {
   return Object.fromEntries(Array.from(values, ([field, [value]]) => [field.name, value!]));
 }
 
+/** Prints a `Timestamp` or a `Duration`. */
+function printTime(type: DescMessage, values: Values): string {
+  const time = scalarsOf(values);
+  const [seconds, nanos] = [Number(time.seconds ?? 0), Number(time.nanos ?? 0)];
+  if (Math.abs(nanos) >= 1e9 || (type.name === "Timestamp" ? nanos < 0 : seconds * nanos < 0)) {
+    throw new InvalidDataError(`a ${type.typeName} with ${seconds} seconds cannot have ${nanos} nanos`);
+  }
+  return toJsonString(type, create(type, time));
+}
+
 function zeroOf(type: ScalarType): Scalar {
-  return readScalar(new BinaryReader(new Uint8Array(8)), type, false);
+  return readScalar(new BinaryReader(new Uint8Array(8)), type, rejectLoss);
+}
+
+/** Reads a value, key or element of a field. Invalid UTF-8 is an error if the field requires valid text. */
+function readScalarOf(field: AnyField, reader: BinaryReader, type: ScalarType, onLoss: OnLoss): Scalar {
+  const report = type === ScalarType.STRING && field.utf8Validation ? rejectLoss : onLoss;
+  return readScalar(reader, type, (part) => report(`${part} of a value of ${field}`));
+}
+
+/** Sets the only value of a list. In Protobuf, the last occurrence of a singular field counts. */
+function replaceValue(field: AnyField, list: Scalar[], value: Scalar, onLoss: OnLoss): void {
+  if (list.length > 0 && printScalar(list[0]!) !== printScalar(value)) {
+    onLoss(`an earlier value of ${field}, which occurs more than once`);
+  }
+  list[0] = value;
 }
 
 /** Reads one occurrence of a field, or of the value of a map entry, and adds its values to the list. */
-function readValues(
-  reader: BinaryReader,
-  field: AnyField,
-  wireType: WireType,
-  list: Scalar[],
-  onLoss: DecodeOptions["onLoss"],
-): void {
+function readValues(reader: BinaryReader, field: AnyField, wireType: WireType, list: Scalar[], onLoss: OnLoss): void {
   if (field.message) return void list.push(readMessage(reader, field, wireType));
   const type = scalarTypeOf(field);
   const add = (from: BinaryReader) => {
-    const value = readScalar(from, type, field.utf8Validation);
-    if (!field.enum || field.enum.open || field.enum.value[value as number]) list.push(value);
-    else onLoss?.(`a value of ${field} that its enum does not declare`);
+    const value = readScalarOf(field, from, type, onLoss);
+    if (field.enum && !field.enum.open && !field.enum.value[value as number]) {
+      onLoss(`the value ${value} of ${field}, which its enum does not declare`);
+    } else if (field.fieldKind === "list") list.push(value);
+    else replaceValue(field, list, value, onLoss);
   };
   if (wireType === wireTypeOf(type)) add(reader);
   else if (field.fieldKind === "list" && wireType === WireType.LengthDelimited) {
@@ -211,9 +245,9 @@ function readMessage(reader: BinaryReader, field: AnyField, wireType: WireType):
 function readEntry(
   field: DescField & { fieldKind: "map" },
   bytes: Uint8Array,
-  onLoss: DecodeOptions["onLoss"],
+  onLoss: OnLoss,
 ): { key: string; value: Scalar[] } | undefined {
-  let key: Scalar | undefined;
+  const key: Scalar[] = [];
   const value: Scalar[] = [];
   for (const reader = new BinaryReader(bytes); reader.pos < reader.len;) {
     const [number, wireType] = reader.tag();
@@ -221,12 +255,13 @@ function readEntry(
       readValues(reader, field, wireType, value, onLoss);
       if (value.length === 0) return undefined;
     } else if (number !== 1) {
-      onLoss?.(`field ${number} in an entry of ${field}, which the schema does not declare`);
+      onLoss(`field ${number} in an entry of ${field}, which the schema does not declare`);
       reader.skip(wireType, number);
-    } else if (wireType === wireTypeOf(field.mapKey)) key = readScalar(reader, field.mapKey, field.utf8Validation);
-    else throw wrongWireType(field, wireType);
+    } else if (wireType === wireTypeOf(field.mapKey)) {
+      replaceValue(field, key, readScalarOf(field, reader, field.mapKey, onLoss), onLoss);
+    } else throw wrongWireType(field, wireType);
   }
-  return { key: `${key ?? zeroOf(field.mapKey)}`, value };
+  return { key: `${key[0] ?? zeroOf(field.mapKey)}`, value };
 }
 
 /** Data that was written with another schema would otherwise decode to wrong values. */

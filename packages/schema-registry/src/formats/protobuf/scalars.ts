@@ -1,4 +1,5 @@
 /** Converts scalar values between the wire format and JSON, in which 64-bit integers are strings. */
+import { Buffer, isUtf8 } from "node:buffer";
 import { type DescEnum, ScalarType } from "@bufbuild/protobuf";
 import { type BinaryReader, type BinaryWriter, base64Decode, WireType } from "@bufbuild/protobuf/wire";
 import { type Json, JsonNumber } from "../json-text.ts";
@@ -23,8 +24,30 @@ export function wireTypeOf(type: ScalarType): WireType {
   return WireType.Varint;
 }
 
-export function readScalar(reader: BinaryReader, type: ScalarType, isStrictUtf8: boolean): Scalar {
-  return type === ScalarType.STRING ? reader.string(isStrictUtf8) : reader[methodOf(type)]();
+/** @param onLoss Called with what the value lacks, if the type cannot hold what was written. */
+export function readScalar(reader: BinaryReader, type: ScalarType, onLoss: (part: string) => void): Scalar {
+  if (type === ScalarType.STRING) {
+    const bytes = reader.bytes();
+    if (!isUtf8(bytes)) onLoss("the invalid UTF-8");
+    // Unlike a TextDecoder, this keeps a byte order mark.
+    return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
+  }
+  const start = reader.pos;
+  const value = reader[methodOf(type)]();
+  // One byte fits every type except bool.
+  if (wireTypeOf(type) === WireType.Varint && (reader.pos > start + 1 || value === true)) {
+    reader.pos = start;
+    if (!fits(reader.skip(WireType.Varint), type)) onLoss("the high bits");
+  }
+  return value;
+}
+
+function fits(varint: Uint8Array, type: ScalarType): boolean {
+  const value = varint.reduceRight((sum, byte) => (sum << 7n) | BigInt(byte & 0x7f), 0n);
+  if (type === ScalarType.BOOL) return value <= 1n;
+  if (ScalarType[type].endsWith("64")) return value < 2n ** 64n;
+  // Writers extend the sign of a 32-bit integer to 64 bits, which adds no information.
+  return value < 2n ** 32n || (type !== ScalarType.SINT32 && value >> 31n === 2n ** 33n - 1n);
 }
 
 export function writeScalar(writer: BinaryWriter, type: ScalarType, value: Scalar): void {
@@ -43,7 +66,7 @@ export function printScalar(value: Scalar): string {
 }
 
 export function printEnum(type: DescEnum, number: number): string {
-  return type.typeName === NULL_VALUE ? "null" : JSON.stringify(type.value[number]?.jsonName ?? number);
+  return type.typeName === NULL_VALUE && number === 0 ? "null" : JSON.stringify(type.value[number]?.jsonName ?? number);
 }
 
 /** Returns `undefined` if the JSON is not a value of the type. */
