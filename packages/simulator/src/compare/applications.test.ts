@@ -68,6 +68,14 @@ test("does not compare the requests that a service also sends without input", as
   expect(lines.join("\n")).toMatch(/Comparing: https:\/\/mail.example.com \(4\)[\s\S]*also gets without any input/);
 });
 
+test("is inconclusive if the input causes a request that the service also sends without input", async () => {
+  const flush = () => fetch(`${MAIL}/flush`, { method: "POST" });
+  const options = consumer((key) => send(key).then(flush));
+  await expect(simulateAndCompare({ ...options, processes: { ...options.processes, flush } })).rejects.toThrow(
+    /inconclusive.*\n.*path: \/flush.*also sends without any input/,
+  );
+});
+
 test.each([
   ["https://a.example.com/x", "--http https://a.example.com\n"],
   ["http://a'b:8081/x", "--http 'http://a'\\''b:8081'\n"],
@@ -286,8 +294,47 @@ test("does not pass if the number of requests varies without faults, unless they
     for (let count = Math.random() * 5; count > 0; count--) await send(key);
     await store.set(key, true);
   });
-  await expect(simulateAndCompare(options)).rejects.toThrow(/HTTP requests varies[\s\S]*--ignore https:/);
+  await expect(simulateAndCompare(options)).rejects.toThrow(/number of HTTP requests[\s\S]*--ignore https:/);
   expect((await simulateAndCompare({ ...options, ignore: [MAIL] })).warnings).toEqual([]);
+});
+
+/** Runs a handler that behaves differently once the runs without faults are over. */
+function changing(setup: string, handle: (key: string, context: ProcessContext, isChanged: boolean) => unknown) {
+  let isChanged = false;
+  const onProgress = (line: string) => {
+    isChanged ||= line.startsWith("Running seed");
+  };
+  const options = consumer((key, context) => handle(key, context, isChanged));
+  return simulateAndCompare({ ...options, postgres: { setup }, onProgress });
+}
+
+test("finds a foreign key that refers to another row, and accepts one that has only shifted", async () => {
+  const setup = `CREATE TABLE orders (id serial PRIMARY KEY, name text);
+    CREATE TABLE lines (id bigserial PRIMARY KEY, order_id int REFERENCES orders, name text)`;
+  const insert = (context: ProcessContext, key: string, id: string) =>
+    query(context, "INSERT INTO orders (name) VALUES ($1)", [key]).then(() =>
+      query(context, `INSERT INTO lines (order_id, name) SELECT ${id}(id), $1 FROM orders`, [key]),
+    );
+  await changing(setup, async (key, context, isChanged) => {
+    if (isChanged) await query(context, "SELECT nextval('orders_id_seq')", []);
+    await insert(context, key, "max");
+  });
+  await expect(
+    changing(setup, (key, context, isChanged) => insert(context, key, isChanged ? "min" : "max")),
+  ).rejects.toThrow("lines.order_id does not match orders.id");
+});
+
+test.each([
+  ["UUIDs that all runs have", "uuid", "md5($2)::uuid"],
+  ["microseconds", "timestamptz", "'2020-01-01Z'::timestamptz + length($2) * interval '1 microsecond'"],
+  ["today and tomorrow", "date", "'2023-11-13'::date + length($2)"],
+])("compares %s", async (_, type, value) => {
+  const outcome = changing(
+    `CREATE TABLE done (name text, value ${type}, at timestamptz DEFAULT now())`,
+    (key, context, isChanged) =>
+      query(context, `INSERT INTO done VALUES ($1, ${value})`, [key, isChanged ? "xx" : "x"]),
+  );
+  await expect(outcome).rejects.toThrow("only in done.value.");
 });
 
 test("keeps the values of environment files out of the names in the timeline and a suggested command", async () => {

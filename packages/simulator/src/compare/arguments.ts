@@ -31,6 +31,7 @@ Options:
   --settle <seconds>         Simulated time that the service has to recover (default: 120)
   --ignore <name>            Do not compare a table, topic, URL or field, such as outbox.attempts (repeatable)
   --allow-errors             Only warn if most inputs fail without any fault
+  --allow-inconclusive       Only warn of seeds whose result cannot be compared
   -h, --help                 Show this help
 
 Input is the output of chronik consume --json, or lines like these. The default topic is the file's name, and the
@@ -47,7 +48,7 @@ Example:
     --env KAFKA_BROKERS=kafka:29092 --alias kafka:29092=kafka
 
 Kafka is at localhost:9092. Redis, MongoDB, other databases and native Kafka clients are not supported.
-Exit code: 0 if no run differs, 1 if a run with faults fails, 2 if nothing could be compared.`;
+Exit code: 0 if no run differs, 1 if a run with faults fails, 2 if the result is inconclusive.`;
 
 export interface Command {
   readonly processes: Readonly<Record<string, EntryOptions>>;
@@ -74,6 +75,7 @@ export interface Command {
     readonly compareGet?: readonly string[];
     readonly ignore?: readonly string[];
     readonly allowErrors?: boolean;
+    readonly allowInconclusive?: boolean;
   };
 }
 
@@ -90,6 +92,7 @@ const OPTIONS = {
   require: LIST,
   "skip-command": LIST,
   "allow-errors": { type: "boolean" },
+  "allow-inconclusive": { type: "boolean" },
   alias: LIST,
   ignore: LIST,
   database: LIST,
@@ -171,6 +174,7 @@ export function commandOf(args: readonly string[]): Command | "help" {
       ...(responses.length > 0 && { responses }),
       ...(values["compare-get"] && { compareGet: values["compare-get"] }),
       ...(values["allow-errors"] && { allowErrors: true }),
+      ...(values["allow-inconclusive"] && { allowInconclusive: true }),
       ...(values.ignore && { ignore: values.ignore }),
       ...(values.duration !== undefined && { durationMs: 1000 * countOf("duration", values.duration) }),
       ...(values.settle !== undefined && { settleMs: 1000 * countOf("settle", values.settle) }),

@@ -1,5 +1,5 @@
 /** Runs the service without faults, to obtain the results that the other runs are compared with. */
-import { counted, escapeLine, shellWord } from "@chronik/common";
+import { counted, escapeLine } from "@chronik/common";
 import { RunFailure } from "../service/failure.ts";
 import type { JournalEntry } from "../service/journal.ts";
 import { activitiesOf } from "../service/report/activity.ts";
@@ -11,7 +11,10 @@ import { differenceOf } from "./difference.ts";
 import type { EnvValues } from "./env-values.ts";
 import { withEventIds } from "./event-ids.ts";
 import { failingInputsOf } from "./failing-inputs.ts";
-import { digestOf, EXACT, type Model, modelOf } from "./model.ts";
+import { varyingDataOf } from "./inconclusive.ts";
+import { EXACT } from "./item-text.ts";
+import { withLinks } from "./links.ts";
+import { digestOf, type Model, modelOf } from "./model.ts";
 import { noOutput, pollingOf, readWarningsOf, unreadInputOf } from "./no-output.ts";
 import { lagOf, workMsOf } from "./pace.ts";
 import { reusedKeyOf } from "./reused-keys.ts";
@@ -25,6 +28,8 @@ export interface Context {
   readonly allowErrors: boolean;
   readonly envValues: EnvValues;
   readonly read: (result: RunResult) => Promise<Snapshot>;
+  /** The UUIDs that `read` does not mask, because all runs have them. The baseline adds them. */
+  readonly constants: string[];
   readonly onProgress: (line: string, kind: "run") => void;
 }
 
@@ -123,14 +128,19 @@ export async function baselineOf(given: Context): Promise<Baseline> {
       (hasOutput ? undefined : noOutput(run, snapshot, settings));
     if (failure !== undefined) throw await reportOf(context, { ...run, failure }, { ...patient, startupMs });
     snapshots.push(snapshot);
+    if (snapshots.length !== 2 || given.constants.length > 0) continue;
+    // A UUID that two seeds share is not random: it is in the seed data or a response, or is derived from the input.
+    for (const uuid of snapshot.input.maskedUuids.intersection(first.snapshot.input.maskedUuids))
+      given.constants.push(uuid);
+    if (given.constants.length > 0) return baselineOf(given);
   }
   const shifted = await shiftedResultOf(context, patient, hasInput, idleState);
   const [reference] = snapshots as [Snapshot];
-  const model = withEventIds(modelOf(snapshots, shifted), first.run, reference);
-  const failure = varyingRequestsOf(model, snapshots) ?? reusedKeysOf(model, reference);
+  const model = withLinks(withEventIds(modelOf(snapshots, shifted), first.run, reference), snapshots, shifted);
+  const failure = varyingDataOf(model, snapshots) ?? reusedKeysOf(model, reference);
   if (failure !== undefined) throw await reportOf(context, { ...first.run, failure }, settings);
   if (differenceOf(reference, idle ?? { ...reference, collections: new Map() }, model).size === 0) {
-    const failure = incomparable(model, snapshots) ?? noOutput(first.run, reference, settings);
+    const failure = noOutput(first.run, reference, settings);
     throw await reportOf(context, { ...first.run, failure }, settings);
   }
   const lateWork =
@@ -290,41 +300,9 @@ function crashOf(
   return undefined;
 }
 
-function sizesOf(title: string, snapshots: readonly Snapshot[]): string {
-  return `${title}: ${snapshots.map((run) => run.collections.get(title)?.items.length ?? 0).join(", ")}`;
-}
-
-/** The user has declared each stand-in, so a pass would suggest that its requests were compared. */
-function varyingRequestsOf(model: Model, snapshots: readonly Snapshot[]): RunFailure | undefined {
-  const titles = [...snapshots[0]!.collections]
-    .filter(([title, { kind }]) => kind === "http" && model.get(title) === null)
-    .map(([title]) => title);
-  if (titles.length === 0) return undefined;
-  const lines = [
-    "the number of HTTP requests varies even without faults, so a lost or repeated one would not be found:",
-    ...titles.map((title) => sizesOf(title, snapshots)),
-    "Write a handler and a check for simulate(). To compare only the other results, pass " +
-      `${titles.map((title) => `--ignore ${shellWord(title)}`).join(" ")}, or the option ignore.`,
-  ];
-  return new RunFailure("check", lines.join("\n"));
-}
-
 function reusedKeysOf(model: Model, { collections }: Snapshot): RunFailure | undefined {
   const [text] = [...collections].flatMap(([title, { items }]) => reusedKeyOf(items, model.get(title) ?? EXACT) ?? []);
   if (text === undefined) return undefined;
   const advice = "Derive each key from an id of its operation, such as that of the order.";
   return new RunFailure("check", `the service reuses an idempotency key without any fault.\n${text}\n${advice}`);
-}
-
-function incomparable(model: Model, snapshots: readonly Snapshot[]): RunFailure | undefined {
-  const sizes = [...model.keys()]
-    .filter((title) => model.get(title) === null)
-    .map((title) => sizesOf(title, snapshots));
-  if (sizes.length === 0) return undefined;
-  const lines = [
-    "the runs without faults disagree with each other, so there is nothing to compare. Their numbers of results are:",
-    ...sizes,
-    "Write a check for simulate() instead.",
-  ];
-  return new RunFailure("check", lines.join("\n"));
 }

@@ -1,13 +1,14 @@
 /** Compares the result of a run with that of a run without faults. */
-import { counted } from "@chronik/common";
+import { counted, shellWord } from "@chronik/common";
 import { CheckError } from "../service/checks.ts";
 import { clipped } from "../service/report/text.ts";
 import { withoutKeys } from "./generated-keys.ts";
-import { EXACT, groupsOf, lastWriteOf, type Model, type Rule } from "./model.ts";
+import { EXACT, textOf } from "./item-text.ts";
+import { wrongLinkOf } from "./links.ts";
+import { groupsOf, lastWriteOf, type Model, type Rule } from "./model.ts";
 import { reusedKeyOf } from "./reused-keys.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
-import { plainOf } from "./values.ts";
-import { tallyOf } from "./varying-fields.ts";
+import { isPosition, plainOf } from "./values.ts";
 
 /** Items that are equal, and how many of them the two runs have. */
 interface Mismatch {
@@ -22,7 +23,7 @@ interface CollectionDifference {
   readonly rule: Rule;
   readonly missing: readonly Mismatch[];
   readonly extra: readonly Mismatch[];
-  /** Descriptions of the tallied fields whose values have other counts, of differing last writes and of reused keys. */
+  /** Descriptions of differing last writes, reused idempotency keys and wrong links. */
   readonly remarks: readonly string[];
 }
 
@@ -61,13 +62,14 @@ export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Mod
     if (extra.length < surplus.length) repeated.push(collection.name);
     const isEqual = missing.length + extra.length === 0;
     const runs = [reference, snapshot].map((run) => run.collections.get(title));
-    const remarks =
-      isEqual && rule ? [...talliesOf(collection, rule, before, after), ...changedLastWritesOf(rule, runs)] : [];
+    const remarks = isEqual && rule ? changedLastWritesOf(rule, runs) : [];
     const reusedKey = reusedKeyOf(runs[1]?.items ?? [], rule ?? EXACT);
     if (reusedKey !== undefined) remarks.push(reusedKey);
     if (isEqual && remarks.length === 0) continue;
     collections.push({ title, collection, rule: rule ?? EXACT, missing, extra, remarks });
   }
+  // A changed item would also change the texts of its links.
+  if (collections.length === 0) collections.push(...wrongLinksOf(reference, snapshot, model));
   const size = collections.reduce(
     (sum, { missing, extra, remarks }) => sum + missing.length + extra.length + remarks.length,
     0,
@@ -75,20 +77,13 @@ export function differenceOf(reference: Snapshot, snapshot: Snapshot, model: Mod
   return { collections, repeated, size };
 }
 
-/** Describes the first value of each tallied field that has become rarer. Repeated records only add to the counts. */
-function talliesOf({ name }: Collection, rule: Rule, ...runs: Map<string, Item[]>[]): string[] {
-  return (rule.tallied ?? []).flatMap((path) => {
-    const [before, after] = runs.map((groups) =>
-      tallyOf(
-        [...groups.values()].flat().map((item) => withoutKeys(item, rule.keyedObjects ?? [])),
-        path,
-      ),
-    );
-    const rarer = [...before!].find(([value, count]) => (after!.get(value) ?? 0) < count);
-    if (rarer === undefined) return [];
-    const [value, count] = rarer;
-    const times = counted(after!.get(value) ?? 0, "time");
-    return `${name}.${path} is ${clipped(value, TEXT_MAX)} ${times} instead of ${count}.`;
+function wrongLinksOf(reference: Snapshot, snapshot: Snapshot, model: Model): CollectionDifference[] {
+  return [...snapshot.collections].flatMap(([title, collection]) => {
+    const rule = model.get(title) ?? EXACT;
+    const [text] = (rule.links ?? []).flatMap((link) => wrongLinkOf(link, reference, snapshot, model) ?? []);
+    if (text === undefined) return [];
+    const remarks = text.split("\n").map((line) => line.replace(/\S.*/, (rest) => clipped(rest, TEXT_MAX)));
+    return { title, collection, rule, missing: [], extra: [], remarks };
   });
 }
 
@@ -109,8 +104,7 @@ function originalOf(item: Item, rule: Rule): string {
     const values = fields.get(path)?.map((value) => value.replaceAll("<uuid>", "<row-uuid>"));
     if (values !== undefined) stored.set(path, values);
   }
-  const [text] = groupsOf([{ ...item, fields: stored }], rule).keys();
-  return text!;
+  return textOf({ ...item, fields: stored }, rule);
 }
 
 /** Whether items have only changed, so that none was lost and none was added. */
@@ -139,8 +133,8 @@ export function errorOf({ collections, repeated }: Difference, { input }: Snapsh
     // An item that has changed was neither lost nor duplicated.
     if (missing.length > 0 === extra.length > 0) continue;
     const { expected, actual } = (missing[0] ?? extra[0])!;
-    const values = [...(expected[0]?.fields.values() ?? [])]
-      .flat()
+    const values = [...(expected[0]?.fields ?? [])]
+      .flatMap(([path, all]) => (isPosition(path) ? [] : all))
       .map(plainOf)
       .filter((value) => input.inputWith(value));
     // A number is more likely an amount than an id.
@@ -176,17 +170,25 @@ function hasRepeatedRequest({ collection, extra }: CollectionDifference): boolea
   return collection.kind === "http" && extra.some(({ expected }) => expected.length > 0);
 }
 
-/** Names the field if an item has changed in only one. It may show a bug, so this never suggests ignoring it. */
+/** Names the field if an item has changed in only one. It may show a bug, so ignoring it is rarely suggested. */
 function changedFieldOf({ collection, rule, missing, extra }: CollectionDifference): string[] {
   const expected = missing[0]?.expected[0];
   if (expected === undefined || expected.fields.size < 2) return [];
   const candidates = extra.map(({ actual }) => actual[0]!);
-  const path = [...expected.fields.keys()].find((each) => {
+  const paths = [...withoutKeys(expected, rule.keyedObjects ?? []).fields.keys()];
+  // Elements that have only moved also differ only in their values.
+  const path = [...paths.filter(isPosition), ...paths].find((each) => {
     const relaxed: Rule = { ...rule, relaxed: new Map([...rule.relaxed, [each, "ignored"]]) };
     const [group] = groupsOf([expected, ...candidates], relaxed).values();
     return group!.length > 1;
   });
   if (path === undefined) return [];
   const noun = NOUNS[collection.kind];
-  return [`The first missing ${noun} differs from an unexpected one only in ${collection.name}.${path}.`];
+  const name = `${collection.name}.${path}`;
+  const line = `The first missing ${noun} differs from an unexpected one only in ${name}.`;
+  const advice = `pass --ignore ${shellWord(name)}, or the option ignore.`;
+  if (isPosition(path)) return [line, `That is the order of the elements. If it may vary, ${advice}`];
+  return /offset$/i.test(path)
+    ? [line, `If that is a Kafka offset, which a repeated record shifts, ${advice}`]
+    : [line];
 }

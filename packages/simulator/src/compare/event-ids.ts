@@ -11,7 +11,7 @@ import type { Run } from "../service/run.ts";
 import type { TopicRecord } from "../service/types.ts";
 import type { Model, Rule } from "./model.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
-import { fieldsOf, NULL, plainOf, UUID } from "./values.ts";
+import { NULL, plainOf, UUID, unmaskedOf } from "./values.ts";
 
 /** Returns the model with the event ids that a run without faults shows. */
 export function withEventIds(model: Model, { journal }: Run, { collections }: Snapshot): Model {
@@ -34,9 +34,9 @@ export function withEventIds(model: Model, { journal }: Run, { collections }: Sn
         if (values.some((value) => value.includes("<row-uuid>"))) samples.set(path, item);
       }
     }
-    return [...samples].flatMap(([path, { source, content }]) => {
-      const uuids = fieldsOf(content).get(path)?.join().match(UUID);
-      return uuids?.every((uuid) => isCopied(source as TopicRecord, uuid)) ? [path] : [];
+    return [...samples].flatMap(([path, item]) => {
+      const uuids = unmaskedOf(item, path).join().match(UUID);
+      return uuids?.every((uuid) => isCopied(item.source as TopicRecord, uuid)) ? [path] : [];
     });
   };
   // A copied id of another format is not required to name a row.

@@ -1,7 +1,7 @@
 /** Keeps the digits of JSON numbers that `JSON.parse` would round, such as 64-bit ids. */
 
-/** A double holds any number of up to 15 digits. */
-const LONG = /(?:\d\.?){16}/;
+/** A double holds any number of up to 15 digits, unless its exponent has three. */
+const LONG = /(?:\d\.?){16}|\d[eE][+-]?\d{3}/;
 
 /** The source text access of `JSON`, which TypeScript does not declare. */
 const json = JSON as unknown as {

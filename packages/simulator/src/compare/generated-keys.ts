@@ -18,15 +18,20 @@ export function findKeyedObjects(one: readonly Item[], other: readonly Item[]): 
 /** Renames each property of those objects to `*`, so that its values are still compared. */
 export function withoutKeys(item: Item, parents: readonly string[]): Item {
   if (parents.length === 0) return item;
-  const fields = new Map<string, readonly string[]>();
-  for (const [path, values] of item.fields) {
-    const renamed = parents.reduce(
-      (text, parent) => (text.startsWith(parent) ? parent + text.slice(parent.length).replace(/^[^.[]*/, "*") : text),
-      path,
-    );
-    fields.set(renamed, [...(fields.get(renamed) ?? []), ...values]);
-  }
-  return { ...item, fields };
+  const renamed = <Value>(byPath: ReadonlyMap<string, readonly Value[]>) => {
+    const result = new Map<string, Value[]>();
+    for (const [path, values] of byPath) result.getOrInsert(withoutKey(path, parents), []).push(...values);
+    return result;
+  };
+  return { ...item, fields: renamed(item.fields), origins: renamed(item.origins) };
+}
+
+/** Returns a path as {@link withoutKeys} renames it. */
+export function withoutKey(path: string, parents: readonly string[]): string {
+  return parents.reduce(
+    (text, parent) => (text.startsWith(parent) ? parent + text.slice(parent.length).replace(/^[^.[]*/, "*") : text),
+    path,
+  );
 }
 
 function namesOf(items: readonly Item[], parents: readonly string[]): Map<string, Set<string>> {

@@ -3,19 +3,21 @@
  *
  * Rows and records are compared as multisets, so their order never matters. A field takes part only if all of these
  * runs agree on it, together with the fields that were chosen before it. That excludes random ids, and also counters
- * that have the same values in every run, but on different rows. Serials and offsets are excluded even if the runs
- * agree, because a rollback or a repeated record shifts them.
+ * that have the same values in every run, but on different rows. Values of a sequence are excluded even if the runs
+ * agree, because a rollback shifts them. Any other excluded field is unexplained, and makes the result inconclusive.
  */
 import { findKeyedObjects, withoutKeys } from "./generated-keys.ts";
-import { followsSequence } from "./sequences.ts";
+import { textOf } from "./item-text.ts";
+import type { Link } from "./links.ts";
+import { followsSequence, SERIAL_TEMPLATES, templatesOf } from "./sequences.ts";
 import type { Collection, Item, Snapshot } from "./snapshot.ts";
-import { timeLikeNumbersOf, unmaskedOf } from "./time-like-numbers.ts";
-import { type InputValues, NULL, plainOf, STRUCTURES } from "./values.ts";
-import { hasStableTally, isKey, isReference, looksGenerated, stableValuesOf } from "./varying-fields.ts";
+import { timeLikeNumbersOf } from "./time-like-numbers.ts";
+import { type InputValues, isPosition, NULL, plainOf, STRUCTURES } from "./values.ts";
+import { isRandomId, isReference } from "./varying-fields.ts";
 
 /**
  * What is compared of a field that varies: nothing, whether it is null, whether it is also the primary key of a row, or
- * the values in a set.
+ * the text around a value of a sequence, if it matches a template in the set.
  */
 export type Relaxation = "ignored" | "nullness" | "reference" | ReadonlySet<string>;
 
@@ -23,9 +25,7 @@ export type Relaxation = "ignored" | "nullness" | "reference" | ReadonlySet<stri
 export interface Rule {
   /** The fields whose values are not compared in full. */
   readonly relaxed: ReadonlyMap<string, Relaxation>;
-  /** The relaxed fields in which each value must still occur as often as without faults. */
-  readonly tallied?: readonly string[];
-  /** The relaxed fields that do not look like ids or times, so that omitting them may hide a bug. */
+  /** The fields that vary without faults, but are not evidently generated. */
   readonly unexplained?: readonly string[];
   /** False for a topic whose records are repeated even without faults. */
   readonly isCounted: boolean;
@@ -37,14 +37,12 @@ export interface Rule {
   readonly orderedUrls?: readonly string[];
   /** The fields whose numbers only look like the current time, and are compared without the mask. */
   readonly unmasked?: readonly string[];
+  /** The fields whose generated ids must refer to the same items as without faults. */
+  readonly links?: readonly Link[];
 }
 
-/** The rules by title. A collection whose size varies without faults has null, and is not compared. */
+/** The rules by title. A collection whose size varies without faults has null, and cannot be compared. */
 export type Model = ReadonlyMap<string, Rule | null>;
-
-export const EXACT: Rule = { relaxed: new Map(), isCounted: true };
-
-const OFFSET_NAME = /(?:^|[._-])offset$|[a-z]Offset$/;
 
 /** @param shifted The result of a run with advanced sequences, if there is one. */
 export function modelOf(snapshots: readonly Snapshot[], shifted?: Snapshot): Model {
@@ -85,7 +83,7 @@ function orderedUrlsOf(runs: readonly (Collection | undefined)[], rule: Rule): s
 /** Returns the text of the last PUT or DELETE of a URL under a rule. */
 export function lastWriteOf(collection: Collection | undefined, url: string, rule: Rule): string | undefined {
   const write = collection?.lastWrites?.find((each) => each.url === url);
-  return write && [...groupsOf([write.item], rule).keys()][0];
+  return write && textOf(write.item, rule);
 }
 
 function ruleOf(
@@ -100,40 +98,31 @@ function ruleOf(
   const paths = new Set(runs.flat().flatMap(({ fields }) => [...fields.keys()]));
   const candidates = [...paths].map((path) => {
     const values = valuesOf(first, path);
-    const isInput = values.size > 0 && [...values].every((value) => input.has(value));
-    const shiftedValues = valuesOf(shifted, path);
+    const isInput = values.size > 0 && !isPosition(path) && [...values].every((value) => input.has(plainOf(value)));
+    const [plain, shiftedValues] = [valuesOf(runs.flat(), path), valuesOf(shifted, path)];
     // A service may insert the input's ids into a serial column.
     const isSerial = collection.serials.includes(path) && !(isInput && shiftedValues.size > 0);
-    const isGenerated =
-      isSerial || OFFSET_NAME.test(path) || followsSequence(valuesOf(runs.flat(), path), shiftedValues);
-    return { path, isInput, isGenerated, count: values.size };
+    const isGenerated = isSerial || followsSequence(plain, shiftedValues);
+    const isBare = isSerial && [...plain].every((value) => /^"?-?\d+"?$/.test(value));
+    const templates = isBare ? SERIAL_TEMPLATES : isGenerated ? templatesOf(plain, shiftedValues) : undefined;
+    return { path, isInput, isGenerated, templates, count: isPosition(path) ? 0 : values.size };
   });
   // If two fields agree separately but not together, the one that identifies the input must remain.
   candidates.sort((one, other) => Number(other.isInput) - Number(one.isInput) || other.count - one.count);
   const relaxed = new Map<string, Relaxation>([...paths].map((path) => [path, "ignored"]));
   const rule = { relaxed, isCounted };
   const agree = () => new Set(runs.map((items) => digestOf(items, rule))).size === 1;
-  for (const { path, isGenerated } of candidates) {
+  const unexplained: string[] = [];
+  for (const { path, isGenerated, templates } of candidates) {
     relaxed.delete(path);
     if (!isGenerated && agree()) continue;
-    relaxed.set(path, "nullness");
-    if (!agree()) relaxed.set(path, "ignored");
+    const mode = isGenerated ? templates : randomIdModeOf(runs, path, input);
+    relaxed.set(path, mode ?? "ignored");
+    if (mode !== undefined && agree()) continue;
+    relaxed.set(path, "ignored");
+    unexplained.push(path);
   }
-  // A second pass, so that a partial comparison never displaces a full one.
-  const [tallied, unexplained]: [string[], string[]] = [[], []];
-  for (const { path, isGenerated } of candidates) {
-    const fallback = relaxed.get(path);
-    if (isGenerated || fallback === undefined) continue;
-    const partial = isReference(runs, path) ? "reference" : stableValuesOf(runs, path);
-    if (partial !== undefined) {
-      relaxed.set(path, partial);
-      if (agree()) continue;
-      relaxed.set(path, fallback);
-    }
-    if (looksGenerated(runs, path)) continue;
-    (isCounted && hasStableTally(runs, path) ? tallied : unexplained).push(path);
-  }
-  if (isCounted) return { ...rule, tallied, unexplained };
+  if (isCounted) return { ...rule, unexplained };
   // The sizes must differ by repetitions only, and not because the runs have processed different inputs.
   const identifying = candidates.filter(({ isInput, isGenerated, count }) => isInput && !isGenerated && count > 1);
   return identifying.length > 0 && identifying.every(({ path }) => !relaxed.has(path))
@@ -141,37 +130,23 @@ function ruleOf(
     : null;
 }
 
+function randomIdModeOf(runs: readonly (readonly Item[])[], path: string, input: InputValues): Relaxation | undefined {
+  if (isReference(runs, path, input)) return "reference";
+  return isRandomId(runs, path, input) ? "nullness" : undefined;
+}
+
 function valuesOf(items: readonly Item[], path: string): Set<string> {
   const values = items.flatMap(({ fields }) => fields.get(path) ?? []);
-  return new Set(values.filter((value) => value !== NULL && !STRUCTURES.includes(value)).map(plainOf));
+  return new Set(values.filter((value) => value !== NULL && !STRUCTURES.includes(value)));
 }
 
 /** Groups the items that are equal under a rule. The keys are readable, and appear in reports. */
-export function groupsOf(items: readonly Item[], { relaxed, keyedObjects = [], unmasked }: Rule): Map<string, Item[]> {
-  const groups = Map.groupBy(items, (item) => {
-    const texts = [...withoutKeys(item, keyedObjects).fields].flatMap(([path, values]) => {
-      const mode = relaxed.get(path);
-      if (mode === "ignored") return [];
-      const compared = (unmasked?.includes(path) && unmaskedOf(item, path)) || values;
-      const shown = compared.map((value) => shownOf(item, value, mode));
-      return `${path}: ${shown.sort().join(" ")}`;
-    });
-    return `{ ${texts.sort().join(", ")} }`;
-  });
+export function groupsOf(items: readonly Item[], rule: Rule): Map<string, Item[]> {
+  const groups = Map.groupBy(items, (item) => textOf(item, rule));
   // A retry may differ from its original in a field that is not compared, such as a nonce.
   const withoutRetries = (group: Item[]) => [...new Map(group.map((each) => [each.repeatKey ?? each, each])).values()];
   for (const [text, group] of groups) if (group.some((each) => each.repeatKey)) groups.set(text, withoutRetries(group));
   return groups;
-}
-
-function shownOf(item: Item, value: string, mode: Relaxation | undefined): string {
-  if (mode === undefined || value === NULL || (typeof mode === "object" && mode.has(value))) return quoted(value);
-  if (mode === "reference") return isKey(item, value) ? "<row-id>" : "<id>";
-  return "*";
-}
-
-function quoted(value: string): string {
-  return /^[\w.<>/@-]+$|^"/.test(value) || STRUCTURES.includes(value) ? value : JSON.stringify(value);
 }
 
 /** Returns a text that is the same for equal multisets, or for equal sets if the rule does not count. */

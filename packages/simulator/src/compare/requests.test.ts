@@ -49,6 +49,17 @@ test.each<[string, () => Sent, boolean]>([
   expect(await reportOf(() => [request()], [request(), request()])).toMatch(isSafe ? /^equal/ : "2 instead of 1");
 });
 
+test("does not take a request with swapped values for a repetition", async () => {
+  const put = (x: number, y: number): Sent => [
+    "PUT /a",
+    [
+      { sku: "x", n: x },
+      { sku: "y", n: y },
+    ],
+  ];
+  expect(await reportOf(() => [put(1, 2)], [put(1, 2), put(2, 1)])).toContain("has 1 unexpected request");
+});
+
 test("reports a key that a larger batch reuses", async () => {
   const retried: Sent[] = [
     ["POST /a", [1], KEY],

@@ -129,10 +129,11 @@ test("finds a service that never recovers, but not one that takes a while", asyn
   await simulateAndCompare(failingFor(5000));
 });
 
-test("learns a time in any format, lists masked fields, and warns of an unknown ignored name", async () => {
+test("names a time in an unknown format, lists masked fields, and warns of an unknown ignored name", async () => {
   const options = consumer((key, { store }) => store.set(key, { at: new Date(), minute: new Date().getMinutes() }));
-  expect(await notesOf({ ...options, seeds: 1, ignore: ["stoer"] })).toMatch(
-    /not compared: store.value.minute\n.*current times: store.value.at\n.*stoer matches nothing/,
+  await expect(simulateAndCompare(options)).rejects.toThrow(/inconclusive[\s\S]*--ignore store.value.minute\n/);
+  expect(await notesOf({ ...options, seeds: 1, ignore: ["store.value.minute", "stoer"] })).toMatch(
+    /current times: store.value.at\n.*stoer matches nothing/,
   );
 });
 
@@ -213,20 +214,29 @@ test("does not accept the crash of one of several instances that has served a re
   await expect(simulateAndCompare(server(PATHS, handle, 2))).rejects.toThrow("crashes without any fault");
 });
 
-test("does not blame a service whose input names a serial id that has shifted, unless it loses a row", async () => {
-  const failingWith = (status: number): ComparisonOptions => ({
-    ...server([...PATHS, "/pay"], async (path, context) => {
-      if (path === "/pay") await execute(context, "UPDATE orders SET paid = true WHERE id = 7");
-      else if (await isInStock()) await execute(context, "INSERT INTO orders (name) VALUES ($1)", [path]);
-      else return execute(context, "SELECT nextval('orders_id_seq')").then(() => status);
-      return 200;
-    }),
-    ...STOCK,
-    postgres: { setup: "CREATE TABLE orders (id serial, name text, paid boolean)" },
-    seeds: 6,
-  });
-  const { warnings } = await simulateAndCompare(failingWith(500));
+/** Returns a service whose input names a serial id, and that uses up an id before it responds with `status`. */
+const failingWith = (status: number): ComparisonOptions => ({
+  ...server([...PATHS, "/pay"], async (path, context) => {
+    if (path === "/pay") await execute(context, "UPDATE orders SET paid = true WHERE id = 7");
+    else if (await isInStock()) await execute(context, "INSERT INTO orders (name) VALUES ($1)", [path]);
+    else return execute(context, "SELECT nextval('orders_id_seq')").then(() => status);
+    return 200;
+  }),
+  ...STOCK,
+  postgres: { setup: "CREATE TABLE orders (id serial, name text, paid boolean)" },
+  seeds: 6,
+});
+
+test("is inconclusive if the input names a serial id that has shifted", async () => {
+  await expect(simulateAndCompare(failingWith(500))).rejects.toThrow(/of 6 seeds could not.*--allow-inconclusive/);
+});
+
+test("only warns of inconclusive seeds if they are allowed", async () => {
+  const { warnings } = await simulateAndCompare({ ...failingWith(500), allowInconclusive: true });
   expect(warnings.join("\n")).toMatch(/is inconclusive.*\d with status 500.*SIMULATION_SEED=\d/);
+});
+
+test("finds a lost row although serial ids have shifted", async () => {
   await expect(simulateAndCompare(failingWith(200))).rejects.toThrow("table orders lacks");
 });
 
@@ -274,7 +284,7 @@ test("decodes the records that a service adds to its input topic, and warns of r
     return 201;
   });
   expect(await notesOf({ ...options, topics: { orders: { input } }, faults: false, seeds: 1 })).toMatch(
-    /topic orders \(1\)\n.*not compared: orders.value.token\n.*1 of 2 requests.*POST \/typo, got 404/,
+    /topic orders \(1\)\n.*refer to: orders.value.token\n.*1 of 2 requests.*POST \/typo, got 404/,
   );
 });
 
@@ -298,12 +308,12 @@ test("warns of an input topic that no group reads, although other input has an e
   expect(await notesOf({ ...options, topics, faults: false, seeds: 1 })).toContain("The input went to order, but");
 });
 
-test("warns of a field that varies, and of requests that get a 4xx status only with faults", async () => {
+test("warns of requests that get a 4xx status only with faults", async () => {
   const options = server(PATHS, async (path, { store }) => {
     if (!(await isInStock())) return 404;
-    await store.set(path, { discount: Math.random() < 0.5 });
+    await store.set(path, true);
     return 201;
   });
   const { warnings } = await simulateAndCompare({ ...options, ...STOCK, seeds: 4 });
-  expect(warnings.join("\n")).toMatch(/a bug in store.value.discount[\s\S]*got a 4xx status.*\d with status 404/);
+  expect(warnings.join("\n")).toMatch(/got a 4xx status.*\d with status 404/);
 });

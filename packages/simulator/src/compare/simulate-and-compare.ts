@@ -8,21 +8,21 @@ import { requireAwait } from "../service/unawaited.ts";
 import { type Baseline, baselineOf } from "./baseline.ts";
 import { Comparison } from "./comparison.ts";
 import { EnvValues } from "./env-values.ts";
-import type { Rule } from "./model.ts";
 import { decoderOf } from "./schema-decoder.ts";
 import { fullNamesOf, hasName, snapshotOf, without } from "./snapshot.ts";
 import { StandIns } from "./stand-ins.ts";
 import type { ComparisonOptions, ComparisonSummary } from "./types.ts";
 import { isMasked } from "./values.ts";
-import { seedWarningsOf, unexplainedOf, unexplainedWarningsOf } from "./warnings.ts";
+import { seedWarningsOf } from "./warnings.ts";
 
 /**
  * Runs a service without faults and then with them, and requires the same final rows, output records and requests to
- * fixed responses. Generated ids, times, offsets and order are not compared, and records may be repeated. This is the
- * comparison that the command `chronik-simulate` runs.
+ * fixed responses. Generated ids, current times and the order of rows and records may differ, and records may be
+ * repeated. This is the comparison that the command `chronik-simulate` runs.
  *
- * @throws SimulationError for the first seed that differs, or if the runs without faults crash, fail or have no output.
- * @throws Error if every seed is inconclusive.
+ * @throws SimulationError for the first seed that differs, or if the runs without faults crash, fail, have no output,
+ *   or have varying data that `ignore` does not list.
+ * @throws Error if a seed is inconclusive. With `allowInconclusive`, only if every seed is.
  * @throws TypeError if the options or the environment variables are invalid.
  * @example
  * ```js
@@ -43,6 +43,7 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
     responses = [],
     compareGet,
     allowErrors = false,
+    allowInconclusive = false,
     onProgress: report = () => {},
     ...rest
   } = options;
@@ -50,6 +51,7 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
   expect(isNames, "ignore", 'an array such as ["outbox.attempts"]', ignore);
   expect(typeof report === "function", "onProgress", "a function", report);
   expect(typeof allowErrors === "boolean", "allowErrors", "true or false", allowErrors);
+  expect(typeof allowInconclusive === "boolean", "allowInconclusive", "true or false", allowInconclusive);
   if ("check" in rest) throw new TypeError("simulateAndCompare() has no option check; pass a check to simulate()");
   for (const [name, topic] of Object.entries(rest.topics ?? {})) {
     const expected = "an array, because all runs need the same input";
@@ -78,28 +80,23 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
       },
     };
     const unmatched = new Set(ignore);
+    const constants: string[] = [];
     const read = async (result: RunResult) => {
       const decode = registry?.log && (await decoderOf(registry.log));
-      const snapshot = await snapshotOf(result, settings, ignore, decode, standIns.received);
+      const snapshot = await snapshotOf(result, settings, ignore, decode, standIns.received, constants);
       for (const name of unmatched) if (hasName(snapshot, name)) unmatched.delete(name);
       return without(snapshot, ignore);
     };
-    const context = { settings, reporter, isReplay, allowErrors, envValues, read, onProgress };
+    const context = { settings, reporter, isReplay, allowErrors, envValues, read, constants, onProgress };
     const baseline = await baselineOf(context);
     const patient = { ...settings, settleMs: baseline.settleMs };
     comparison = new Comparison({ ...context, settings: patient, read: baseline.read }, baseline);
     ignored = ignoredOf(baseline);
     onProgress(escapeLine(`Comparing: ${comparedOf(baseline).join(", ")}`), "note");
-    warningsOf = () =>
-      [
-        ...[...baseline.warnings, ...unexplainedWarningsOf(baseline)].map(redact),
-        ...seedWarningsOf(comparison, reporter),
-      ].map(escapeLine);
-    const unexplained = unexplainedOf(baseline);
-    const generated = ignored.filter((name) => !unexplained.includes(name)).join(", ");
-    if (generated !== "") onProgress(escapeLine(`Generated, so not compared: ${generated}`), "note");
-    const partial = relaxedOf(baseline, isPartial).join(", ");
-    if (partial !== "") onProgress(escapeLine(`Compared only by their stable values or counts: ${partial}`), "note");
+    warningsOf = () => [...baseline.warnings.map(redact), ...seedWarningsOf(comparison, reporter)].map(escapeLine);
+    const generated = ignored.join(", ");
+    if (generated !== "")
+      onProgress(escapeLine(`Generated, so compared only by what they refer to: ${generated}`), "note");
     const masked = maskedOf(baseline).join(", ");
     if (masked !== "") onProgress(escapeLine(`Compared without UUIDs and current times: ${masked}`), "note");
     for (const note of [...baseline.notes, ...warningsOf()]) onProgress(note, "note");
@@ -131,7 +128,7 @@ export async function simulateAndCompare(options: ComparisonOptions): Promise<Co
   const simulation = simulateWith({ ...rest, ...http, check: () => {} }, prepare, { hasOutages: responses.length > 0 });
   return requireAwait(
     simulation.then(
-      (summary) => summaryOf(summary, comparison, ignored, warningsOf()),
+      (summary) => summaryOf(summary, comparison, ignored, warningsOf(), allowInconclusive),
       (error: unknown) => Promise.reject(envValues?.redactError(error) ?? error),
     ),
   );
@@ -142,11 +139,19 @@ function summaryOf(
   comparison: Comparison,
   ignored: string[],
   warnings: string[],
+  allowInconclusive: boolean,
 ): ComparisonSummary {
   if (runs.every(({ seed }) => comparison.inconclusive.has(seed))) {
     throw new Error(
       "nothing was compared, because in every seed too many requests failed, or serial ids that the input names " +
         `shifted; use fewer requests or more seeds\n${warnings.join("\n")}`,
+    );
+  }
+  if (comparison.inconclusive.size > 0 && !allowInconclusive) {
+    throw new Error(
+      `the result is inconclusive, because ${comparison.inconclusive.size} of ${runs.length} seeds could not be ` +
+        "compared. Use fewer requests, or name rows by ids from the input. To accept the other seeds, pass " +
+        `--allow-inconclusive, or the option allowInconclusive.\n${warnings.join("\n")}`,
     );
   }
   const bySeed = [...comparison.repeated];
@@ -157,28 +162,16 @@ function summaryOf(
   return { runs, repeated, ignored, inconclusive: [...comparison.inconclusive], warnings };
 }
 
-function comparedOf({ model, reference }: Baseline): string[] {
+function comparedOf({ reference }: Baseline): string[] {
   return [...reference.collections]
-    .filter(([title]) => model.get(title) !== null)
     .filter(([, { kind, items }]) => kind === "table" || kind === "topic" || items.length > 0)
     .map(([title, { items }]) => `${title} (${items.length})`);
 }
 
-function ignoredOf(baseline: Baseline): string[] {
-  const omitted = [...baseline.model].filter(([, rule]) => rule === null).map(([title]) => `all of ${title}`);
-  return [...omitted, ...relaxedOf(baseline, (rule, path) => !isPartial(rule, path))];
-}
-
-function relaxedOf({ model, reference }: Baseline, isListed: (rule: Rule, path: string) => boolean): string[] {
+function ignoredOf({ model, reference }: Baseline): string[] {
   return [...model].flatMap(([title, rule]) =>
-    [...(rule?.relaxed.keys() ?? [])]
-      .filter((path) => isListed(rule!, path))
-      .map((path) => `${reference.collections.get(title)!.name}.${path}`),
+    [...rule!.relaxed.keys()].map((path) => `${reference.collections.get(title)!.name}.${path}`),
   );
-}
-
-function isPartial({ relaxed, tallied = [] }: Rule, path: string): boolean {
-  return typeof relaxed.get(path) === "object" || tallied.includes(path);
 }
 
 function maskedOf({ model, reference }: Baseline): string[] {

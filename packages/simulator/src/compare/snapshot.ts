@@ -4,16 +4,16 @@ import type { Settings } from "../service/settings.ts";
 import type { RunResult, SentRequest, Sql, TopicRecord } from "../service/types.ts";
 import { singleRequestsOf } from "./elastic-bulk.ts";
 import { type Effect, effectsOf, type ReceivedRequest } from "./http-effects.ts";
+import { EXACT, textOf } from "./item-text.ts";
 import { type LastWrite, lastWritesOf } from "./last-writes.ts";
 import type { Decode } from "./schema-decoder.ts";
-import { dataOf, type Fields, fieldsOf, InputValues, keyOf } from "./values.ts";
+import { dataOf, type Flattened, flatten, InputValues, POSITION } from "./values.ts";
 
 /** A row, a record, an entry of the store or a request to a stand-in. */
-export interface Item extends Partial<Pick<Effect, "repeatKey" | "idempotency">> {
+export interface Item extends Flattened, Partial<Pick<Effect, "repeatKey" | "idempotency">> {
   readonly source: object;
   /** The unmasked data from which the fields come. */
   readonly content?: object;
-  readonly fields: Fields;
   /** The primary keys of all rows of its run, in lowercase. */
   readonly keys?: ReadonlySet<string>;
 }
@@ -25,9 +25,13 @@ export interface Collection {
   readonly items: readonly Item[];
   /** The columns that a sequence fills, and the foreign keys to such columns. */
   readonly serials: readonly string[];
+  /** The column of a table's primary key, unless that has several. */
+  readonly key?: string | undefined;
   readonly lastWrites?: readonly LastWrite<Item>[];
   /** Whether a stand-in has received GET requests that count as reads, and so are not among the items. */
   readonly hasReads?: boolean;
+  /** A request that the service sends without input, but more often with it, so that its count cannot be judged. */
+  readonly ambiguousRequest?: string | undefined;
 }
 
 export interface Snapshot {
@@ -57,7 +61,8 @@ const TABLES = `
     (
       SELECT string_agg(format(', %1$I::text%2$s AS %1$I', attname, CASE typcategory WHEN 'A' THEN '[]' END), '')
       FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
-      WHERE attrelid = c.oid AND ARRAY[t.oid, typelem, typbasetype] && ARRAY['json', 'jsonb']::regtype[]::oid[]
+      WHERE attrelid = c.oid AND ARRAY[t.oid, typelem, typbasetype] &&
+        ARRAY['json', 'jsonb', 'date', 'timestamp', 'timestamptz']::regtype[]::oid[]
     ) AS casts
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
   WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^(pg_|information_schema$)'
@@ -66,6 +71,7 @@ const TABLES = `
 /**
  * @param settings Those of the whole simulation, which declare the input topics even if this run has no input.
  * @param ignore The rows of these tables may be missing, so a reference to one is like any other UUID.
+ * @param constants The UUIDs that are the same in every run, and so are not masked.
  */
 export async function snapshotOf(
   result: RunResult,
@@ -73,6 +79,7 @@ export async function snapshotOf(
   ignore: readonly string[],
   decode: Decode | undefined,
   received: ReadonlyMap<string, readonly ReceivedRequest[]>,
+  constants: readonly string[] = [],
 ): Promise<Snapshot> {
   const inputTopics = settings.topics.filter(({ input }) => input.length > 0).map(({ name }) => name);
   const declared = new Set(
@@ -92,19 +99,20 @@ export async function snapshotOf(
         .map((each) => [each, contentOf(each)] as const),
       ...requests.map((each) => [each, [each.path.split(/[/?&=]/), each.headers, each.body]] as const),
     ],
-    [...settings.topics, ...settings.requests].map((each) => each.input),
+    [constants, [...settings.topics, ...settings.requests].map((each) => each.input)],
   );
   const tables = await tablesOf(result, settings);
   const keys = new Set(tables.filter(({ name }) => !ignore.includes(name)).flatMap((table) => table.keys));
   const mask = (text: string) => input.mask(text, keys);
-  const itemOf = (source: object, content: object = source) => ({
-    source,
-    content,
-    keys,
-    fields: fieldsOf(content, mask),
-  });
+  const itemOf = (source: object, content: object = source) => ({ source, content, keys, ...flatten(content, mask) });
   const all = tables.map(
-    ({ name, rows, serials }): Collection => ({ kind: "table", name, items: rows.map((row) => itemOf(row)), serials }),
+    ({ name, rows, serials, key }): Collection => ({
+      kind: "table",
+      name,
+      items: rows.map((row) => itemOf(row)),
+      serials,
+      key,
+    }),
   );
   for (const name of result.topics) {
     const items: Item[] = [];
@@ -124,6 +132,10 @@ export async function snapshotOf(
   return { collections: new Map(all.map((each) => [titleOf(each), each])), input, requests };
 }
 
+function keyOf(item: Item): string {
+  return textOf(item, EXACT);
+}
+
 function titleOf({ kind, name }: Collection): string {
   return { store: "the store", http: name, table: `table ${name}`, topic: `topic ${name}` }[kind];
 }
@@ -132,15 +144,27 @@ function titleOf({ kind, name }: Collection): string {
 export function withoutIdleRequests(snapshot: Snapshot, idle: Snapshot): Snapshot {
   const collections = [...snapshot.collections].map(([title, collection]): [string, Collection] => {
     if (collection.kind !== "http") return [title, collection];
-    const known = new Set(idle.collections.get(title)?.items.map(keyOf));
+    const known = Map.groupBy(idle.collections.get(title)?.items ?? [], keyOf);
+    const [ambiguousRequest] =
+      [...Map.groupBy(collection.items, keyOf)].find(
+        ([key, { length }]) => length > (known.get(key)?.length ?? Infinity),
+      ) ?? [];
     const items = collection.items.filter((item) => !known.has(keyOf(item)));
     const urls = new Set(idle.collections.get(title)?.lastWrites?.map(({ url }) => url));
-    return [title, { ...collection, items, lastWrites: collection.lastWrites!.filter(({ url }) => !urls.has(url)) }];
+    return [
+      title,
+      {
+        ...collection,
+        items,
+        ambiguousRequest,
+        lastWrites: collection.lastWrites!.filter(({ url }) => !urls.has(url)),
+      },
+    ];
   });
   return { ...snapshot, collections: new Map(collections) };
 }
 
-interface Table extends Pick<Collection, "name" | "serials"> {
+interface Table extends Pick<Collection, "name" | "serials" | "key"> {
   readonly rows: readonly object[];
   /** The values of its primary key in lowercase, unless that has several columns. */
   readonly keys: readonly string[];
@@ -152,10 +176,10 @@ async function tablesOf(result: RunResult, { postgres }: Settings): Promise<Tabl
     const sql: Sql = result.database(database).sql;
     const prefix = database === DEFAULT_DATABASE ? "" : `${database}.`;
     for (const { identifier, name, serials, keys: columns, casts } of await sql(TABLES)) {
-      // JSON columns are read as text, because the driver would round their numbers.
+      // JSON and times are read as text, because the driver would round numbers and drop microseconds.
       const rows = await sql(`SELECT *${casts ?? ""} FROM ${identifier}`);
       const keys = rows.flatMap((row) => columns.map((column: string) => String(row[column]).toLowerCase()));
-      tables.push({ name: prefix + name, rows, serials, keys });
+      tables.push({ name: prefix + name, rows, serials, keys, key: columns[0] });
     }
   }
   return tables;
@@ -172,8 +196,7 @@ function contentOf(
 ): object {
   const headers = [...Map.groupBy(headerList, ({ key }) => key)].map(([name, all]) => {
     const values = all.map(({ value }) => dataOf(value));
-    // By position, because the order of an array is not compared, and many consumers read only the last value.
-    return [name, values.length === 1 ? values[0] : { ...values }];
+    return [name, values.length === 1 ? values[0] : values];
   });
   return {
     key: keyJson ?? dataOf(keyBytes),
@@ -219,9 +242,14 @@ export function fullNamesOf({ collections }: Snapshot, name: string): string[] {
   return [...new Set(all)].filter((path) => path.replace(/(\[\])+$/, "").endsWith(`.${name}`));
 }
 
-/** A name may omit the backslashes of a path. `tags[]` also covers `tags`, which is the path of an empty array. */
+/**
+ * A name may omit the backslashes of a path. `tags[]` also covers the order of the elements, and `tags`, which is the
+ * path of an empty array.
+ */
 function covers(name: string, path: string): boolean {
-  return [path, path.replace(/\\(.)/g, "$1")].some(
-    (each) => each === name || `${each}[]` === name || each.startsWith(`${name}.`) || each.startsWith(`${name}[`),
-  );
+  return [path, path.replace(/\\(.)/g, "$1")]
+    .flatMap((each) => [each, each.replace(POSITION, "[]")])
+    .some(
+      (each) => each === name || `${each}[]` === name || each.startsWith(`${name}.`) || each.startsWith(`${name}[`),
+    );
 }

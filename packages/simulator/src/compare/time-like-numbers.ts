@@ -1,7 +1,7 @@
 /** Finds the numbers that are masked as the current time but are none, such as a balance of 1,700,000,450. */
 import { WALL_START_MS } from "../machine/sim-clock.ts";
 import type { Item } from "./snapshot.ts";
-import { fieldsOf, NULL, plainOf } from "./values.ts";
+import { NULL, plainOf, unmaskedOf } from "./values.ts";
 import { hasIdOrTimeName } from "./varying-fields.ts";
 
 const MINUTE_SECONDS = 60;
@@ -16,14 +16,10 @@ export function timeLikeNumbersOf(items: readonly Item[]): string[] {
   );
   return [...new Set(masked)].filter((path) => {
     if (hasIdOrTimeName(path) || /expir|\b(exp|iat|nbf|ts)$/i.test(path)) return false;
-    const values = items.flatMap((item) => unmaskedOf(item, path) ?? []).filter((value) => value !== NULL);
+    const values = items.flatMap((item) => unmaskedOf(item, path)).filter((value) => value !== NULL);
     const numbers = values.map(plainOf);
     return numbers.every((each) => /^-?\d+(\.\d+)?$/.test(each)) && !numbers.every(mayBeStableTime);
   });
-}
-
-export function unmaskedOf({ content }: Item, path: string): readonly string[] | undefined {
-  return fieldsOf(content).get(path);
 }
 
 /** The time at which a process starts, or a window begins, is the same in all those runs too. A fault can change it. */

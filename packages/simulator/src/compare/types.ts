@@ -7,8 +7,8 @@ import type { SimulationOptions, SimulationSummary } from "../service/types.ts";
 export interface ComparisonOptions extends Omit<SimulationOptions, "check"> {
   /**
    * The tables, topics, URLs and fields that may differ, such as `audit`, `outbox.attempts` or `events.value.host`. In
-   * the name of a field, `a\.b` stands for a property with a dot in its name. A name that matches nothing gets a
-   * warning.
+   * the name of a field, `a\.b` stands for a property with a dot in its name, and `tags[#]` for the order of an array.
+   * A name that matches nothing gets a warning.
    */
   readonly ignore?: readonly string[];
   /**
@@ -20,6 +20,8 @@ export interface ComparisonOptions extends Omit<SimulationOptions, "check"> {
   readonly compareGet?: readonly string[];
   /** Only warns if most inputs fail without any fault, as they do in a test of error handling. Default: `false`. */
   readonly allowErrors?: boolean;
+  /** Only warns of inconclusive seeds, unless all seeds are inconclusive. Default: `false`. */
+  readonly allowInconclusive?: boolean;
   /** Called with a line of text before each run (`"run"`), and with notes on what is compared (`"note"`). */
   readonly onProgress?: (line: string, kind: "run" | "note") => void;
 }
@@ -52,10 +54,10 @@ export interface FixedResponse {
 export interface ComparisonSummary extends SimulationSummary {
   /** The topics in which runs with faults had repeated records. This is at-least-once delivery, not a failure. */
   readonly repeated: readonly { readonly topic: string; readonly seeds: readonly number[] }[];
-  /** The tables, topics and fields that were not compared, because they are generated or vary without faults. */
+  /** The fields with random ids or values of a sequence, which were compared only by what they refer to. */
   readonly ignored: readonly string[];
-  /** The seeds that prove nothing, because too many requests failed, or serial ids that the input names shifted. */
+  /** The seeds that prove nothing. It is empty without `allowInconclusive`. */
   readonly inconclusive: readonly number[];
-  /** Messages about errors without faults, data that varies unexpectedly, inconclusive seeds, and new 4xx statuses. */
+  /** Messages about errors without faults, inconclusive seeds, and new 4xx statuses. */
   readonly warnings: readonly string[];
 }

@@ -10,6 +10,33 @@ import { digitsOf, exactTextOf, jsonOf } from "./exact-numbers.ts";
  */
 export type Fields = ReadonlyMap<string, readonly string[]>;
 
+/** A property or an array element within an item. */
+export interface Place {
+  readonly path: string;
+  readonly parent?: Place;
+  /** Whether its path does not identify it, because it is in an array or its name is masked. */
+  readonly isElement?: boolean;
+}
+
+/** Where a value of a field comes from. */
+export interface Origin {
+  readonly place: Place;
+  readonly unmasked: string;
+}
+
+export interface Flattened {
+  readonly fields: Fields;
+  /** For each path, the origins of its values, in the same order. */
+  readonly origins: ReadonlyMap<string, readonly Origin[]>;
+}
+
+/** Ends the path of the field that holds the indexes of an array's elements. Ignoring that field ignores the order. */
+export const POSITION = "[#]";
+
+export function isPosition(path: string): boolean {
+  return path.endsWith(POSITION) && !path.endsWith(`\\${POSITION}`);
+}
+
 export const NULL = "null";
 /** Marks a string within JSON that holds JSON itself, and so has the same fields as an object or array in its place. */
 const JSON_TEXT = "<json-text>";
@@ -30,35 +57,50 @@ export function isMasked(value: string): boolean {
 }
 
 function isDistant(timeMs: number): boolean {
-  return Math.abs(timeMs - WALL_START_MS) > CURRENT_MS;
+  return Number.isNaN(timeMs) || Math.abs(timeMs - WALL_START_MS) > CURRENT_MS;
 }
 
 /** Flattens a value. Text that holds a JSON object or array has the fields of that object or array. */
-export function fieldsOf(root: unknown, mask: (text: string) => string = (text) => text): Fields {
+export function flatten(root: unknown, mask: (text: string) => string = (text) => text): Flattened {
   const fields = new Map<string, string[]>();
-  const add = (path: string, text: string) => fields.getOrInsert(path, []).push(text);
-  const visit = (path: string, given: unknown, isWithinJson: boolean): void => {
+  const origins = new Map<string, Origin[]>();
+  const add = (place: Place, unmasked: string, path = place.path) => {
+    fields.getOrInsert(path, []).push(mask(unmasked));
+    origins.getOrInsert(path, []).push({ place, unmasked });
+  };
+  const visit = (place: Place, given: unknown, isWithinJson: boolean): void => {
     const text = typeof given === "string" ? given : exactTextOf(given);
     const value = text === undefined ? given : (jsonOf(text) ?? text);
-    if (typeof value === "string") add(path, AMBIGUOUS.test(value) ? JSON.stringify(mask(value)) : mask(value));
-    else if (types.isDate(value)) add(path, mask(value.toJSON() ?? "infinity"));
-    else if (types.isUint8Array(value)) add(path, mask(hexOf(value)));
+    if (typeof value === "string") add(place, AMBIGUOUS.test(value) ? JSON.stringify(value) : value);
+    else if (types.isDate(value)) add(place, value.toJSON() ?? "infinity");
+    else if (types.isUint8Array(value)) add(place, hexOf(value));
     else if (typeof value !== "object" || value === null || digitsOf(value) !== undefined) {
-      add(path, mask(digitsOf(value) ?? String(value ?? NULL)));
+      add(place, digitsOf(value) ?? String(value ?? NULL));
     } else {
+      const { path } = place;
       const isArray = Array.isArray(value);
       const entries = Object.entries(value);
-      if (isWithinJson && text !== undefined) add(path, JSON_TEXT);
-      if (entries.length === 0) add(path, isArray ? "[]" : "{}");
+      if (isWithinJson && text !== undefined) add(place, JSON_TEXT);
+      if (entries.length === 0) add(place, isArray ? "[]" : "{}");
       for (const [key, each] of entries) {
-        const next = isArray ? `${path}[]` : path === "" ? key : `${path}.${segmentOf(mask(key))}`;
-        visit(next, each, isWithinJson || text !== undefined);
+        const name = path === "" ? key : mask(key);
+        const next = isArray ? `${path}[]` : path === "" ? key : `${path}.${segmentOf(name)}`;
+        const child = { path: next, parent: place, isElement: isArray || name !== key };
+        if (isArray && entries.length > 1) add(child, key, path + POSITION);
+        visit(child, each, isWithinJson || text !== undefined);
       }
     }
   };
-  visit("", root, false);
-  for (const values of fields.values()) values.sort();
-  return fields;
+  visit({ path: "" }, root, false);
+  return { fields, origins };
+}
+
+export function fieldsOf(root: unknown): Fields {
+  return flatten(root).fields;
+}
+
+export function unmaskedOf({ origins }: Flattened, path: string): string[] {
+  return origins.get(path)?.map(({ unmasked }) => unmasked) ?? [];
 }
 
 /** Escapes a property name, so that `{ "a.b": 1 }` has another path than `{ a: { b: 1 } }`. */
@@ -73,18 +115,13 @@ export function plainOf(value: string): string {
 
 /** Returns the strings, numbers and other scalars within a value, without their types. */
 export function scalarsOf(root: unknown): string[] {
-  const values = [...fieldsOf(root).values()].flat();
+  const values = [...fieldsOf(root)].flatMap(([path, all]) => (isPosition(path) ? [] : all));
   return values.filter((value) => !STRUCTURES.includes(value)).map(plainOf);
 }
 
 /** Returns the text of bytes if they are valid UTF-8. Decoding other bytes would make different values equal. */
 export function dataOf(bytes: Uint8Array | null): string | Uint8Array | null {
   return bytes !== null && isUtf8(bytes) ? Buffer.from(bytes).toString() : bytes;
-}
-
-/** Returns a text that is the same for equal fields. */
-export function keyOf({ fields }: { readonly fields: Fields }): string {
-  return JSON.stringify([...fields]);
 }
 
 /** A UUID in binary data remains text, so that it can be masked. */
@@ -98,6 +135,8 @@ function hexOf(bytes: Uint8Array): string {
 /** The values that occur in the input. They are never taken for generated values. */
 export class InputValues {
   readonly all: readonly object[];
+  /** The UUIDs that `mask` has replaced, in lowercase. */
+  readonly maskedUuids: Set<string> = new Set();
   /** The inputs that contain a value. */
   readonly #inputs = new Map<string, Set<object>>();
   readonly #literals = new Set<string | number>();
@@ -143,6 +182,7 @@ export class InputValues {
     text
       .replace(UUID, (uuid) => {
         if (this.#literals.has(uuid.toLowerCase())) return uuid;
+        this.maskedUuids.add(uuid.toLowerCase());
         return keys?.has(uuid.toLowerCase()) ? "<row-uuid>" : "<uuid>";
       })
       .replace(ISO_TIME, (time) =>

@@ -1,26 +1,7 @@
 /** Describes what a comparison that has passed does not show. */
 import { counted } from "@chronik/common";
 import type { Reporter } from "../service/report/reporter.ts";
-import type { Baseline } from "./baseline.ts";
 import type { Comparison } from "./comparison.ts";
-
-/** Returns the fields and collections that are not compared although they do not look generated. */
-export function unexplainedOf({ model, reference }: Baseline): string[] {
-  return [...model].flatMap(([title, rule]) =>
-    rule === null
-      ? [`all of ${title}`]
-      : (rule.unexplained ?? []).map((path) => `${reference.collections.get(title)!.name}.${path}`),
-  );
-}
-
-export function unexplainedWarningsOf(baseline: Baseline): string[] {
-  const names = unexplainedOf(baseline);
-  if (names.length === 0) return [];
-  return [
-    `Warning: a bug in ${names.join(", ")} would not be found. This data varies even without faults, so it is not ` +
-      "compared. If it should not vary, the service has a race; otherwise write a check for it.",
-  ];
-}
 
 export function seedWarningsOf({ failedStatuses, inconclusive }: Comparison, reporter: Reporter): string[] {
   const warnings = [...inconclusive].map((seed) => {

@@ -105,6 +105,15 @@ describe("inOrderPerKey", () => {
   it("does not pass without any output", () => {
     expect(() => inOrderPerKey(inputs, [], byValue)).toThrow("3 of 3 inputs lack a result");
   });
+
+  it("fails if no input has a key", () => {
+    const keyless = inputs.map((input) => ({ ...input, key: null }));
+    expect(() => inOrderPerKey(keyless, keyless.toReversed(), byValue)).toThrow("no order to check");
+  });
+
+  it.each([2 ** 60, Number.NaN])("rejects the inexact id %d", (id) => {
+    expect(() => inOrderPerKey(inputs.slice(0, 1), inputs, { id: () => id })).toThrow("not exact");
+  });
 });
 
 it.each([

@@ -137,6 +137,9 @@ export function inOrderPerKey<Result extends object>(
   const matches = match(inputs, outputs, matching);
   const processed = matches.pairs.filter((pair) => pair.outputs.length > 0);
   if (processed.length === 0) requireOutputs(matches);
+  if (inputs.every(({ key }) => key === null)) {
+    throw new Error("no input has a key, so there is no order to check; give the inputs keys, or remove inOrderPerKey");
+  }
   const positions = new Map<object, number>(outputs.map((output, index) => [output, index]));
   const latest = new Map<string, Pair<TopicRecord>>();
   for (const pair of processed) {
@@ -289,6 +292,10 @@ function hasId(item: object, read: (item: never) => unknown): boolean {
 
 function idOf<Item extends object>(item: Item, read: (item: Item) => unknown): string {
   const id = read(item);
+  // Different 64-bit ids can be rounded to one number, and a missing field can become NaN.
+  if (typeof id === "number" && !(Math.abs(id) <= Number.MAX_SAFE_INTEGER)) {
+    throw new TypeError(`the id of ${locationOf(item)} is ${id}, which is not exact; return a string or bigint`);
+  }
   if (["string", "number", "bigint"].includes(typeof id)) return String(id);
   throw new TypeError(
     `the id of ${locationOf(item)} is ${inspect(id)}; id and outputId must return a string, number or bigint`,
