@@ -86,7 +86,7 @@ export { readHealth, readNodeReport } from "./node-report.ts";
 // Job queues.
 export { checkUnambiguous } from "./queues/ambiguous-ids.ts";
 export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
-export { checkLimit } from "./queues/dead-letter-log.ts";
+export { checkLimit, findDeadLetterTopic } from "./queues/dead-letter-log.ts";
 export {
   countDeadLetters,
   type DeadLetter,

@@ -129,6 +129,11 @@ export interface Freshness {
   readonly mayBeOutdated: boolean;
 }
 
+/** `GET /api/consoles`: the consoles of the live nodes. Empty without DescribeConfigs on the cluster. */
+export interface ConsoleList {
+  readonly consoles: readonly { readonly nodeId: number; readonly url: string }[];
+}
+
 /** `GET /api/health`: the findings of `chronik status`. It is a separate route because it queries every node. */
 export interface Health {
   /** Null if no node reported it. */
@@ -137,6 +142,8 @@ export interface Health {
   readonly backup?: { readonly ageMs: number | null };
   /** Whether all nodes that responded know no controller. The overview is then outdated. */
   readonly isQuorumLost: boolean;
+  /** Present if the viewer lacks Describe on the cluster, so that the nodes were not checked. */
+  readonly isRestricted?: true;
   /** Problems first. A node that could not be checked is a problem of kind `unknown`. */
   readonly findings: readonly {
     readonly kind: string;
@@ -639,6 +646,29 @@ export interface WriteLimit {
   /** A message for the viewer. */
   readonly reason: string;
 }
+
+/**
+ * `GET /api/permissions?topic=&group=`: the actions that the viewer's ACLs allow on the cluster, and on the topic, the
+ * group or the queue that the parameters name. It guides the page; the broker still checks each action.
+ */
+export interface Permissions {
+  readonly allowed: readonly Permission[];
+}
+
+export type Permission =
+  | "alterCluster"
+  | "createTopic"
+  | "produce"
+  | "configureTopic"
+  | "deleteTopic"
+  | "resetGroup"
+  | "deleteGroup"
+  | "pauseQueue"
+  | "removeJobs"
+  | "cancelJobs"
+  | "rescheduleJobs"
+  | "discardJobs"
+  | "redriveJobs";
 
 /** The body of `POST /api/topics`. The cluster's defaults apply to omitted fields. */
 export interface NewTopic {

@@ -1,7 +1,6 @@
 /** The console's actions against a real node, as a user with the permissions and as one who may only look. */
 import {
   type Acl,
-  type AclOperation,
   addAcls,
   addTopics,
   type Cluster,
@@ -36,8 +35,9 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import type { RecordList } from "../src/api.ts";
 import { openBrowser } from "./browser.ts";
+import { complete, confirm, open, submitOf } from "./dialogs.ts";
 import { inspect } from "./inspect.ts";
-import { passwordOf, SecuredNode } from "./secured-node.ts";
+import { allow, passwordOf, SecuredNode } from "./secured-node.ts";
 import { button, signIn, visitAs } from "./sign-in.ts";
 import { heading, TIMEOUT_MS } from "./visit.ts";
 
@@ -641,12 +641,6 @@ test("a read-only console shows no actions, and rejects those of a page that was
   await inspect(page, "read-only");
 });
 
-function allow(user: string, resourceType: Acl["resourceType"], operations: readonly AclOperation[]): Acl[] {
-  const resourceName = resourceType === "CLUSTER" ? "kafka-cluster" : "*";
-  const entry = { principal: `User:${user}`, permission: "ALLOW", patternType: "LITERAL", host: "*" } as const;
-  return operations.map((operation) => ({ ...entry, resourceType, resourceName, operation }));
-}
-
 /** Creates the topics of a queue and configures its group, whose configuration Ada and Bob may read. */
 async function addQueue(name: string): Promise<void> {
   const topics = {
@@ -704,14 +698,16 @@ async function retentionOf(name: string) {
   return (await readConfigs(root, { type: "topic", name })).find((config) => config.name === "retention.ms");
 }
 
-/** Opens the console in a new browser session. */
-function visit(user: string, address: string): Promise<Page> {
-  return visitAs(browser, user, node.url + address);
-}
-
-async function open(page: Page, action: string): Promise<Locator> {
-  await button(page, action).click();
-  return page.getByRole("dialog");
+/**
+ * Opens the console in a new browser session. Bob's page cannot read his permissions, so it offers every action and the
+ * broker has to reject it.
+ */
+async function visit(user: string, address: string): Promise<Page> {
+  const page = await visitAs(browser, user, node.url + address);
+  if (user !== "bob") return page;
+  await page.route("**/api/permissions*", (route) => route.abort());
+  await page.reload();
+  return page;
 }
 
 /** Opens a dialog that is confirmed only by the exact name of its subject. */
@@ -722,19 +718,6 @@ async function openTyped(page: Page, action: string, name: string): Promise<Loca
   expect(await submitOf(dialog).isDisabled()).toBe(true);
   await page.keyboard.type(name.slice(-1));
   return dialog;
-}
-
-function submitOf(dialog: Locator): Locator {
-  return dialog.locator("button[type=submit]");
-}
-
-function confirm(dialog: Locator): Promise<void> {
-  return submitOf(dialog).click();
-}
-
-async function complete(dialog: Locator, message: string): Promise<void> {
-  await confirm(dialog);
-  await dialog.page().getByText(message, { exact: true }).waitFor();
 }
 
 async function expectDenied(dialog: Locator, permission: string): Promise<void> {

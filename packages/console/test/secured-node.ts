@@ -5,7 +5,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { Cluster, PLAINTEXT, scram } from "@chronik/client";
+import { type Acl, type AclOperation, Cluster, PLAINTEXT, scram } from "@chronik/client";
 
 const CHRONIK = fileURLToPath(new URL("../../../apps/server/dist/chronik.js", import.meta.url));
 const HOST = "127.0.0.1";
@@ -13,6 +13,13 @@ const HOST = "127.0.0.1";
 export const CONSOLE_TOKEN = "the-console-token-of-this-test";
 
 export const passwordOf = (user: string): string => `${user}-secret`;
+
+/** Returns ACLs that allow the operations on all resources of a type. */
+export function allow(user: string, resourceType: Acl["resourceType"], operations: readonly AclOperation[]): Acl[] {
+  const resourceName = resourceType === "CLUSTER" ? "kafka-cluster" : "*";
+  const entry = { principal: `User:${user}`, permission: "ALLOW", patternType: "LITERAL", host: "*" } as const;
+  return operations.map((operation) => ({ ...entry, resourceType, resourceName, operation }));
+}
 
 /** A process of the built server with SCRAM, ACLs and tokens. Its only user, `root`, is a super user. */
 export class SecuredNode {
@@ -102,9 +109,9 @@ export class SecuredNode {
   }
 
   /** Stops the process and keeps its data. */
-  async stop(): Promise<void> {
+  async stop(signal: "SIGTERM" | "SIGKILL" = "SIGTERM"): Promise<void> {
     const child = this.#process;
-    if (child?.exitCode === null && child.kill("SIGTERM")) await once(child, "close");
+    if (child?.exitCode === null && child.kill(signal)) await once(child, "close");
   }
 
   async close(): Promise<void> {

@@ -1,12 +1,17 @@
 /** Opens the console of a `SecuredNode` as one of its users. */
-import type { Browser, Locator, Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { expect, onTestFinished } from "vitest";
 import { WIDE } from "./inspect.ts";
 import { CONSOLE_TOKEN, passwordOf } from "./secured-node.ts";
 import { TIMEOUT_MS } from "./visit.ts";
 
-export async function visitAs(browser: Browser, user: string, url: string): Promise<Page> {
-  const context = await browser.newContext({ viewport: WIDE });
+export async function visitAs(
+  browser: Browser,
+  user: string,
+  url: string,
+  options: BrowserContextOptions = {},
+): Promise<Page> {
+  const context = await browser.newContext({ viewport: WIDE, ...options });
   context.setDefaultTimeout(TIMEOUT_MS);
   const errors: string[] = [];
   context.on("weberror", (failure) => errors.push(failure.error().message));

@@ -101,6 +101,11 @@ it.each([
   [403, { "sec-fetch-site": "same-site" }],
   [403, { ...BEARER, origin: "https://pages.example" }],
   [403, REBOUND],
+  [200, { ...BEARER, origin: "https://proxy.example", "sec-fetch-site": "same-origin" }],
+  [200, { ...BEARER, origin: "http://proxy.example", "x-forwarded-host": "proxy.example, inner.example" }],
+  [403, { ...BEARER, origin: "http://pages.example", "x-forwarded-host": "proxy.example" }],
+  [403, { ...BEARER, origin: "http://a.example", "x-forwarded-host": "a.example", "sec-fetch-site": "cross-site" }],
+  [403, { origin: "https://proxy.example", "sec-fetch-site": "same-origin" }],
 ])("responds with %i to a POST with %j on every route", async (status, headers) => {
   const route = { method: "POST", handle: named("route") } as const;
   const token = "authorization" in headers ? "the-token-of-this-test" : null;

@@ -16,12 +16,27 @@ const OWN_SITES: ReadonlySet<string> = new Set(["same-origin", "none"]);
 export function findCrossSiteProblem(headers: IncomingHttpHeaders, requiresToken: boolean): string | null {
   const { host = "", origin, "sec-fetch-site": site } = headers;
   const isOtherSite = typeof site === "string" && !OWN_SITES.has(site);
-  // The scheme is not compared, because a proxy may terminate TLS.
-  const isOtherOrigin = origin !== undefined && (!URL.canParse(origin) || new URL(origin).host !== host.toLowerCase());
+  const isOtherOrigin =
+    origin !== undefined && !hasHost(origin, host) && !(requiresToken && isOwnOriginBehindProxy(origin, headers));
   if (isOtherSite || isOtherOrigin) {
     return "cross-site requests are not allowed: the Origin or Sec-Fetch-Site header names another site";
   }
   return requiresToken ? null : findHostProblem(host);
+}
+
+/** The scheme is not compared, because a proxy may terminate TLS. */
+function hasHost(origin: string, host: string): boolean {
+  return URL.parse(origin)?.host === host.trim().toLowerCase();
+}
+
+/**
+ * Recognizes the console's own page if a proxy has replaced `Host`. A page of another site can set neither header:
+ * `Sec-Fetch-Site` is reserved for the browser, which sends it only over HTTPS and to loopback, and `X-Forwarded-Host`
+ * would need a CORS preflight, which this port never grants.
+ */
+function isOwnOriginBehindProxy(origin: string, headers: IncomingHttpHeaders): boolean {
+  const { "sec-fetch-site": site, "x-forwarded-host": forwarded } = headers;
+  return site === "same-origin" || (typeof forwarded === "string" && hasHost(origin, forwarded.split(",")[0]!));
 }
 
 /**

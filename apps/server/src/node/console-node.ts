@@ -1,6 +1,6 @@
 import type { BrokerNode, Logger } from "@chronik/broker";
 import { LimitedLog } from "@chronik/broker/internal";
-import { isLoopback, nodeClock } from "@chronik/common";
+import { isLoopback, LOOPBACK, nodeClock } from "@chronik/common";
 import type { ConsoleNode, NodeTimeline } from "@chronik/console/server";
 import { denialOf, isAdmin, isToken } from "../admin/admin-access.ts";
 import { findCrossSiteProblem } from "../admin/cross-site.ts";
@@ -86,15 +86,22 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
     },
     hasHostAcls: (principal) => broker()?.hasHostAcls(principal) ?? true,
     isRestrictedAt: (principal, address) => broker()?.isRestrictedAt(principal, address) ?? hasAuthorizer(),
-    facts: () => ({
+    facts: (principal, listener) => ({
       rates: throughput.rates,
       clusterThroughput: throughput.clusterThroughput,
       fullNodes: broker()?.fullNodes ?? [],
       stalledNodes: broker()?.stalledNodes ?? [],
       minInsyncReplicas: config.broker.topicDefaults?.minInsyncReplicas ?? 1,
+      mayCreateTopics: mayCreateTopics(broker(), principal, listener.name),
       readOnlyTopics: broker()?.readOnlyTopics ?? null,
     }),
   };
+}
+
+function mayCreateTopics(broker: BrokerNode | undefined, principal: string, listener: string): boolean {
+  // The address at which the controller sees the console is unknown here.
+  if (broker === undefined || broker.hasHostAcls(principal)) return true;
+  return broker.allowsCreatingTopics({ principal, clientHost: LOOPBACK, listener });
 }
 
 /** Returns a value that changes when the credential is replaced or deleted. Undefined if it does not exist. */

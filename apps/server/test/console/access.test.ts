@@ -214,7 +214,11 @@ test("a restricted user with the console token cannot read the name of a hidden 
     sizesDenied: expect.stringContaining("bob"),
     topics: [{ name: "open", sizeBytes: null, recordCount: "0", groupCount: 1, groups: ["billing"] }],
   });
-  expect((await browser.get("/api/health")).body.findings).toMatchObject([{ kind: "unknown", isProblem: true }]);
+  expect((await browser.get("/api/health")).body).toMatchObject({ isRestricted: true, findings: [] });
+  expect((await browser.get("/api/permissions?topic=open&group=billing")).body).toEqual({
+    allowed: ["resetGroup", "removeJobs"],
+  });
+  expect((await browser.get("/api/consoles")).body).toEqual({ consoles: [] });
   await changeConfigs(client, { type: "broker", id: 1 }, [{ name: "leader.replication.throttled.rate", value: "1" }]);
   const throttled = [{ name: "leader.replication.throttled.replicas", value: "0:1" }];
   await changeConfigs(client, { type: "topic", name: hidden }, throttled);

@@ -22,10 +22,18 @@ import {
   PREVIOUS_RELEASE,
 } from "../metadata/index.ts";
 import { type MirrorSource, type mirrorSubsystem, type ReadOnlyTopics, readOnlyTopics } from "../mirror/index.ts";
-import type { BrokerPorts, ClientConnection, ClientSession, PeerConnectionEvent, PeerRefusalEvent } from "../ports.ts";
+import type {
+  Authorizer,
+  BrokerPorts,
+  ClientConnection,
+  ClientSession,
+  PeerConnectionEvent,
+  PeerRefusalEvent,
+  RequestOrigin,
+} from "../ports.ts";
 import { authenticationServices, checkConnection, QuotaKeeper, Session, SessionMemory } from "../requests/index.ts";
 import type { SchemaLog } from "../schema-log/index.ts";
-import { hasHostAcls, isRestrictedAt, SubjectAuthorizer } from "../security/index.ts";
+import { authorizerOf, CLUSTER, hasHostAcls, isRestrictedAt, SubjectAuthorizer } from "../security/index.ts";
 import { assembleNode, type NodeAssembly } from "./assembly.ts";
 import { BrokerStats } from "./broker-stats.ts";
 import { checkEndpoints, checkPlacement, checkValues } from "./check-init.ts";
@@ -122,6 +130,7 @@ export class BrokerNode {
   readonly #leaderWaiters = new Set<() => void>();
   #opened: NodeAssembly | null = null;
   #openedStorage: Storage | null = null;
+  #authorizer: Authorizer | undefined;
   #subjects: SubjectAuthorizer | undefined;
   readonly #shutdownCallers: ShutdownCallers;
   #isRaftStarted = false;
@@ -385,6 +394,15 @@ export class BrokerNode {
       () => this.#open().log.metadata.image.access.acls,
     );
     return this.#subjects.allows(...query);
+  }
+
+  /** Whether the client may create a topic of some name. */
+  allowsCreatingTopics(client: RequestOrigin): boolean {
+    this.#authorizer ??= authorizerOf(this.#open().services);
+    return (
+      this.#authorizer.allows(client, "create", "cluster", CLUSTER) ||
+      this.#authorizer.allowsAny(client, "create", "topic")
+    );
   }
 
   /** Whether an ACL that applies to a principal names a host. True until the metadata is loaded. */

@@ -5,6 +5,7 @@ export {
   type Acl,
   ANY_PRINCIPAL,
   ANY_RESOURCE,
+  CLUSTER,
   describeAcl,
   PATTERN,
   PERMISSION,

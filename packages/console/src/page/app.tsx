@@ -1,11 +1,12 @@
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { CompletionNotice, useCompletions } from "./actions/completion.tsx";
+import { Permitted } from "./actions/permitted.tsx";
 import { useAddress } from "./navigation.ts";
 import { Failure } from "./parts/notice.tsx";
 import { RequestError } from "./request.ts";
 import { SessionContext, useSession } from "./session.ts";
 import { Header } from "./shell/header.tsx";
-import { OutdatedNotice } from "./shell/outdated-notice.tsx";
+import { NodeWatch } from "./shell/node-watch.tsx";
 import { useSearchKey } from "./shell/search-key.ts";
 import { SignInForm, TokenForm } from "./shell/sign-in.tsx";
 import { viewOf } from "./views.tsx";
@@ -47,8 +48,9 @@ export function App() {
           <Failure error={new RequestError(session.problem, 0)} retry={state.reload} />
         ) : hasAccess ? (
           <SessionContext.Provider key={completions.count} value={session}>
-            <OutdatedNotice nodeId={session.nodeId} />
-            {view.content}
+            <NodeWatch nodeId={session.nodeId}>
+              <Permitted on={view.subject}>{view.content}</Permitted>
+            </NodeWatch>
           </SessionContext.Provider>
         ) : (
           <SignInForm session={session} signIn={state.signIn} />

@@ -75,7 +75,7 @@ async function hasNewToken(): Promise<boolean> {
 
 function fetchFrom(path: string, options: RequestOptions): Promise<Response> {
   const { method = "GET", query = {}, body, signal } = options;
-  const request = new Request(`/api/${path}${queryText(query)}`, {
+  const request = new Request(`api/${path}${queryText(query)}`, {
     method,
     headers: headersFor(method, body),
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),

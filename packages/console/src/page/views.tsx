@@ -1,4 +1,5 @@
 import type { ComponentChild } from "preact";
+import type { QueueName } from "../api.ts";
 import { AccessView } from "./actions/access-view.tsx";
 import { ReassignmentsView } from "./actions/reassignments-view.tsx";
 import type { Address } from "./address.ts";
@@ -19,6 +20,8 @@ export interface View {
   /** The window title. */
   readonly title: string;
   readonly content: ComponentChild;
+  /** What the actions of the view apply to, besides the cluster. */
+  readonly subject?: Partial<QueueName>;
 }
 
 /** Routes an address to its view. */
@@ -28,16 +31,24 @@ export function viewOf({ path, query }: Address): View {
   if (section === undefined || section === "cluster") return { title: "Cluster", content: <ClusterView /> };
   if (section === "topics") {
     if (name === undefined) return { title: "Topics", content: <TopicsView query={query} /> };
-    return { title: name, content: <TopicView key={name} name={name} part={part} query={query} /> };
+    return {
+      title: name,
+      subject: { topic: name },
+      content: <TopicView key={name} name={name} part={part} query={query} />,
+    };
   }
   if (section === "groups") {
     if (name === undefined) return { title: "Groups", content: <GroupsView query={query} /> };
-    return { title: name, content: <GroupView key={name} groupId={name} query={query} /> };
+    return { title: name, subject: { group: name }, content: <GroupView key={name} groupId={name} query={query} /> };
   }
   if (section === "queues") {
     if (name === undefined) return { title: "Queues", content: <QueuesView query={query} /> };
     const queue = { topic: name, group: part ?? name };
-    return { title: name, content: <QueueView key={`${name} ${queue.group}`} queue={queue} query={query} /> };
+    return {
+      title: name,
+      subject: queue,
+      content: <QueueView key={`${name} ${queue.group}`} queue={queue} query={query} />,
+    };
   }
   if (section === "schemas") {
     if (name === undefined) return { title: "Schemas", content: <SubjectsView query={query} /> };

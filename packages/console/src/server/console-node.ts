@@ -40,7 +40,8 @@ export interface ConsoleNode {
   hasHostAcls(principal: string): boolean;
   /** Returns whether the principal may have fewer permissions at this address, null if unknown, than at another. */
   isRestrictedAt(principal: string, address: string | null): boolean;
-  facts(): NodeFacts;
+  /** @param principal The viewer, who connects through the listener. */
+  facts(principal: string, listener: Listener): NodeFacts;
 }
 
 export interface Listener {

@@ -252,7 +252,8 @@ export class Console {
     const { port, certificate } = this.#node.bindingOf(listener);
     const tls = certificate === null ? null : { certificate, caCertificates: await this.#trustedCas.get() };
     const endpoint = { nodeId: this.#node.nodeId, host: ownHost(listener), port, tls };
-    return { ...apiRequest, viewer, endpoint, facts: this.#node.facts() };
+    const facts = this.#node.facts(`User:${viewer.credentials?.username ?? "ANONYMOUS"}`, listener);
+    return { ...apiRequest, viewer, endpoint, facts };
   }
 }
 

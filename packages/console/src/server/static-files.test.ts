@@ -42,6 +42,13 @@ it("serves the page at / and /console/ with the correct content types", async ()
   expect((await fetch(`${url}/console/console.js`)).headers.get("content-type")).toBe("text/javascript; charset=utf-8");
 });
 
+it("redirects to the page with a relative URL, which keeps the prefix of a proxy", async () => {
+  for (const path of ["console/", "console/index.html", "console/topics/orders"]) {
+    const response = await fetch(`${url}/${path}`, { headers: { accept: "text/html" }, redirect: "manual" });
+    expect(new URL(response.headers.get("location")!, `https://proxy/kafka/${path}`).href).toBe("https://proxy/kafka/");
+  }
+});
+
 it("caches hashed files forever and revalidates the others", async () => {
   const hashed = await fetch(`${url}/console/app-5KQ2XW3A.css`);
   expect(hashed.headers.get("cache-control")).toBe("public, max-age=31536000, immutable");

@@ -24,7 +24,7 @@ const FILE_NAME = /^[\w-][\w.-]*$/;
 /** A content hash in the name, as in `app-5KQ2XW3A.js`. */
 const HAS_HASH = /[.-](?=\w*\d)\w{8,}\.\w+$/;
 
-/** Serves a static file. Unknown paths that accept HTML get the page itself, for client-side routing. */
+/** Serves a static file. Other paths that accept HTML lead to the page. */
 export async function serveFile(request: IncomingMessage, response: ServerResponse, directory: URL): Promise<void> {
   if (request.method !== "GET" && request.method !== "HEAD") {
     response.setHeader("allow", "GET, HEAD");
@@ -33,9 +33,13 @@ export async function serveFile(request: IncomingMessage, response: ServerRespon
   const path = request.url!.split("?")[0]!;
   const name = path.startsWith(PREFIX) && path !== PREFIX ? path.slice(PREFIX.length) : INDEX;
   const file = await fileAt(directory, name);
+  const wantsPage = name === INDEX || (file === null && request.headers.accept?.includes("text/html"));
+  // The page's URLs are relative, so that a proxy can add a prefix. They resolve only from the top directory.
+  if (wantsPage && path.startsWith(PREFIX)) {
+    response.writeHead(302, { ...PAGE_HEADERS, location: "../".repeat(path.split("/").length - 2) }).end();
+    return;
+  }
   if (file !== null) return send(request, response, { name, bytes: file });
-  const page = request.headers.accept?.includes("text/html") ? await fileAt(directory, INDEX) : null;
-  if (page !== null) return send(request, response, { name: INDEX, bytes: page });
   if (name === INDEX) {
     const message = "this installation has no console: dist/console is missing";
     return sendText(response, 404, `${message}; run npm run build to create it`);

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import type { ConfigEntry, Health, Overview, ProduceRecord, RecordView, Session } from "../../src/api.ts";
+import type { ConfigEntry, Health, Overview, Permission, ProduceRecord, RecordView, Session } from "../../src/api.ts";
 import { GROUPS, OVERVIEW, SESSION, TIMELINE } from "./cluster.ts";
 import { listRecords } from "./records.ts";
 import { detailsOf, HUGE_BYTES, TOPICS, text, usageOf } from "./topics.ts";
@@ -16,6 +16,15 @@ const FILES: Readonly<Record<string, string>> = {
   "/console/console.css": "console.css",
 };
 const TYPES = { html: "text/html; charset=utf-8", js: "text/javascript", css: "text/css" };
+
+const ALLOWED: readonly Permission[] = [
+  "createTopic",
+  "produce",
+  "configureTopic",
+  "deleteTopic",
+  "resetGroup",
+  "deleteGroup",
+];
 
 export const TOKEN = "let-me-in";
 export const PASSWORD = "tide";
@@ -116,6 +125,8 @@ export class MockServer {
     if (section === "overview") return send(response, 200, state.overview);
     if (section === "health") return send(response, 200, state.health);
     if (section === "freshness") return send(response, 200, { mayBeOutdated: state.mayBeOutdated });
+    if (section === "consoles") return send(response, 200, { consoles: [] });
+    if (section === "permissions") return send(response, 200, { allowed: ALLOWED });
     if (section === "timeline") return send(response, 200, TIMELINE);
     if (section === "topic-usage") return send(response, 200, usageOf(state.sizesDenied));
     if (section === "configs") return send(response, 200, SETTINGS);

@@ -9,7 +9,7 @@ import { Untrusted } from "../parts/text.tsx";
 import { requestJson } from "../request.ts";
 import { aclWord, describeAcl, describeResource } from "./acl-text.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
-import { useActionColumn } from "./permitted.ts";
+import { useActionColumn } from "./permitted.tsx";
 import { Select } from "./select.tsx";
 
 const COLUMNS: readonly Column<AclEntry>[] = [
@@ -39,7 +39,7 @@ const INITIAL: AclEntry = {
 
 export function Acls({ search }: { search: string }) {
   const list = useLive<AclList>("acls", 10_000);
-  const columns = [...COLUMNS, ...useActionColumn<AclEntry>((acl) => <DeleteAcl acl={acl} />)];
+  const columns = [...COLUMNS, ...useActionColumn<AclEntry>(["alterCluster"], (acl) => <DeleteAcl acl={acl} />)];
   const matches = (acl: AclEntry) => {
     return `${acl.principal} ${describeAcl(acl)}`.toLowerCase().includes(search.toLowerCase());
   };
@@ -49,7 +49,7 @@ export function Acls({ search }: { search: string }) {
       <div class="tools spread">
         <Search label="Search ACLs" value={search} onSearch={onSearch} />
         {list.data?.acls && (
-          <Action label="Create ACL" class="primary">
+          <Action label="Create ACL" needs="alterCluster" class="primary">
             <CreateDialog operations={list.data.operations} />
           </Action>
         )}
@@ -164,7 +164,7 @@ function DeleteAcl({ acl }: { acl: AclEntry }) {
     return { message: `Deleted ${phrase}.` };
   };
   return (
-    <Action label="Delete" subject={phrase} class="quiet">
+    <Action label="Delete" needs="alterCluster" subject={phrase} class="quiet">
       <ActionDialog
         title="Delete an ACL"
         consequence={<Untrusted text={`This deletes ${phrase}. ${effect}`} />}

@@ -1,15 +1,18 @@
 import { type ComponentChildren, createContext } from "preact";
 import { useContext, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Permission } from "../../api.ts";
+import { FormError } from "../parts/form-error.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { visible } from "../text.ts";
 import { type Completion, reportCompletion } from "./completion.tsx";
-import { useCanAdminister } from "./permitted.ts";
+import { useMay } from "./permitted.tsx";
 import { SubmissionNotice, SubmitButton, useSubmission } from "./submission.tsx";
 
 const OnClose = createContext<() => void>(() => {});
 
 interface ActionProps {
   readonly label: string;
+  readonly needs: Permission;
   /** Completes the accessible name of a button that is repeated in each row. */
   readonly subject?: string;
   readonly class?: string;
@@ -19,10 +22,11 @@ interface ActionProps {
   readonly children: ComponentChildren;
 }
 
-/** A button that opens the dialog of an action. Renders nothing if the console does not allow actions. */
-export function Action({ label, subject, class: name, isHidden = false, children }: ActionProps) {
+/** A button that opens the dialog of an action. Renders nothing if the viewer may not take it. */
+export function Action({ label, needs, subject, class: name, isHidden = false, children }: ActionProps) {
   const [isOpen, setIsOpen] = useState(false);
-  if (!useCanAdminister() || (isHidden && !isOpen)) return null;
+  const isOffered = useMay(needs) && !isHidden;
+  if (!isOffered && !isOpen) return null;
   return (
     <>
       <button
@@ -97,6 +101,7 @@ export function ActionDialog(props: DialogProps) {
             <input value={typed} onInput={(event) => setTyped(event.currentTarget.value)} />
           </label>
         )}
+        {requiresSubject && !subject?.startsWith(typed) && <FormError message={`The name must be ${subject}.`} />}
         <SubmissionNotice of={submission} />
         <div class="actions">
           <button type="button" disabled={isRunning} onClick={() => dialog.current?.close()}>

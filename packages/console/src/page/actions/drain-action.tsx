@@ -15,7 +15,7 @@ interface Props {
 /** Removes all waiting jobs, and optionally the delayed ones. */
 export function DrainAction(props: Props) {
   return (
-    <Action label="Drain">
+    <Action label="Drain" needs="removeJobs">
       <DrainDialog {...props} />
     </Action>
   );

@@ -36,11 +36,11 @@ export function GroupActions({ group }: { group: GroupDetails }) {
   return (
     <div class="actions">
       {group.offsets.length > 0 && (
-        <Action label="Reset offsets">
+        <Action label="Reset offsets" needs="resetGroup">
           <ResetDialog group={group} path={path} />
         </Action>
       )}
-      <Action label="Delete">
+      <Action label="Delete" needs="deleteGroup">
         <DeleteDialog group={group} path={path} />
       </Action>
     </div>

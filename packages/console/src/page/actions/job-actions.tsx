@@ -1,11 +1,11 @@
-import type { Discard, DiscardResult, JobView, QueueName, Reschedule } from "../../api.ts";
+import type { Discard, DiscardResult, JobState, JobView, Permission, QueueName, Reschedule } from "../../api.ts";
 import { clock, counted, day, zonedTime } from "../format.ts";
 import { Untrusted } from "../parts/text.tsx";
 import { skippedRemark } from "../queues/missing-partitions.tsx";
 import { requestJson } from "../request.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { textIn } from "./form.ts";
-import { useCanAdminister } from "./permitted.ts";
+import { useMay } from "./permitted.tsx";
 import { RedriveDialog } from "./redrive-dialog.tsx";
 
 interface QueueProps {
@@ -18,15 +18,23 @@ interface JobProps extends QueueProps {
   readonly job: JobView;
 }
 
+/** The permissions of the actions on a job in each state. */
+export const JOB_PERMISSIONS: Readonly<Record<JobState, readonly Permission[]>> = {
+  waiting: ["removeJobs"],
+  active: [],
+  delayed: ["rescheduleJobs", "cancelJobs"],
+  dead: ["redriveJobs", "discardJobs"],
+};
+
 /** The actions on a job. An active job has none. */
 export function JobActions({ isInRow = false, ...props }: JobProps & { readonly isInRow?: boolean }) {
   const { queue, path, job } = props;
-  if (!useCanAdminister() || job.state === "active") return null;
+  if (!useMay(...JOB_PERMISSIONS[job.state])) return null;
   const button = isInRow ? { class: "quiet", subject: `job ${job.id}` } : {};
   if (job.state === "waiting") {
     return (
       <div class="actions">
-        <Action label="Remove" {...button}>
+        <Action label="Remove" needs="removeJobs" {...button}>
           <RemoveDialog {...props} />
         </Action>
       </div>
@@ -36,10 +44,10 @@ export function JobActions({ isInRow = false, ...props }: JobProps & { readonly 
     const which = { id: job.deadLetterId, timeMs: job.timeMs };
     return (
       <div class="actions">
-        <Action label="Send back" {...button}>
+        <Action label="Send back" needs="redriveJobs" {...button}>
           <RedriveDialog queue={queue} path={path} which={which} jobId={job.id} opensJob={!isInRow} />
         </Action>
-        <Action label="Discard" {...button}>
+        <Action label="Discard" needs="discardJobs" {...button}>
           <ActionDialog
             title="Discard the dead letter of job"
             subject={job.id}
@@ -54,13 +62,13 @@ export function JobActions({ isInRow = false, ...props }: JobProps & { readonly 
   }
   return (
     <div class="actions">
-      <Action label="Run now" {...button}>
+      <Action label="Run now" needs="rescheduleJobs" {...button}>
         <RunDialog {...props} />
       </Action>
-      <Action label="Reschedule" {...button}>
+      <Action label="Reschedule" needs="rescheduleJobs" {...button}>
         <RescheduleDialog {...props} />
       </Action>
-      <Action label={isInRow ? "Cancel" : "Cancel job"} {...button}>
+      <Action label={isInRow ? "Cancel" : "Cancel job"} needs="cancelJobs" {...button}>
         <CancelDialog {...props} />
       </Action>
     </div>
@@ -68,13 +76,13 @@ export function JobActions({ isInRow = false, ...props }: JobProps & { readonly 
 }
 
 export function AllDeadLetterActions({ queue, path, total }: QueueProps & { readonly total: number }) {
-  if (!useCanAdminister()) return null;
+  if (!useMay(...JOB_PERMISSIONS.dead)) return null;
   return (
     <div class="actions all-jobs">
-      <Action label="Send all back">
+      <Action label="Send all back" needs="redriveJobs">
         <RedriveDialog queue={queue} path={path} which={{ limit: total }} />
       </Action>
-      <Action label="Discard all">
+      <Action label="Discard all" needs="discardJobs">
         <ActionDialog
           title="Discard all dead letters of"
           subject={queue.topic}

@@ -14,7 +14,7 @@ interface Props {
 /** Pauses a running queue, or resumes a paused one. */
 export function PauseAction(props: Props) {
   return (
-    <Action label={props.isPaused ? "Resume" : "Pause"}>
+    <Action label={props.isPaused ? "Resume" : "Pause"} needs="pauseQueue">
       <PauseDialog {...props} />
     </Action>
   );

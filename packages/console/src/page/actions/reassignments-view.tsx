@@ -10,7 +10,7 @@ import { Untrusted } from "../parts/text.tsx";
 import { requestJson } from "../request.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { LimitNote } from "./limit-note.tsx";
-import { useActionColumn } from "./permitted.ts";
+import { useActionColumn } from "./permitted.tsx";
 
 type Reassignment = ReassignmentList["reassignments"][number];
 
@@ -41,17 +41,17 @@ export function ReassignmentsView() {
   const hiddenCount = list.data?.hiddenCount ?? 0;
   const all = list.data?.reassignments ?? [];
   const cancelOne = (each: Reassignment) => (
-    <Action label="Cancel" subject={`the reassignment of ${nameOf(each)}`} class="quiet">
+    <Action label="Cancel" needs="alterCluster" subject={`the reassignment of ${nameOf(each)}`} class="quiet">
       <CancelDialog reassignments={[each]} />
     </Action>
   );
-  const columns = [...COLUMNS, ...useActionColumn(cancelOne)];
+  const columns = [...COLUMNS, ...useActionColumn(["alterCluster"], cancelOne)];
   return (
     <>
       <div class="title">
         <h1>Reassignments</h1>
         <p class="muted">{all.length > 0 && `${counted(all.length, "partition")} moving`}</p>
-        <Action label="Cancel all" isHidden={all.length <= 1}>
+        <Action label="Cancel all" needs="alterCluster" isHidden={all.length <= 1}>
           <CancelDialog reassignments={all} />
         </Action>
       </div>

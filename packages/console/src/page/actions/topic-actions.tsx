@@ -21,7 +21,7 @@ export function CreateTopic() {
     return { message: `Created topic ${body.name}.`, path: ["topics", body.name] };
   };
   return (
-    <Action label="Create topic" class="primary">
+    <Action label="Create topic" needs="createTopic" class="primary">
       <ActionDialog
         title="Create a topic"
         consequence="Clients can use the topic immediately. You can add partitions later, but not remove any."
@@ -62,16 +62,16 @@ export function TopicActions({ topic }: { topic: TopicDetails }) {
   return (
     <div class="actions">
       {names.length > 0 && (
-        <Action label="Configure">
+        <Action label="Configure" needs="configureTopic">
           <ConfigureDialog topic={topic} names={names} />
         </Action>
       )}
       {topic.mirror === undefined && (
-        <Action label="Empty">
+        <Action label="Empty" needs="deleteTopic">
           <EmptyDialog topic={topic} />
         </Action>
       )}
-      <Action label="Delete">
+      <Action label="Delete" needs="deleteTopic">
         <DeleteDialog topic={topic} />
       </Action>
     </div>

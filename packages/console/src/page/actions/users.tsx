@@ -9,7 +9,7 @@ import { Untrusted } from "../parts/text.tsx";
 import { requestJson } from "../request.ts";
 import { Action, ActionDialog } from "./dialog.tsx";
 import { textIn } from "./form.ts";
-import { useActionColumn } from "./permitted.ts";
+import { useActionColumn } from "./permitted.tsx";
 
 type User = UserList["users"][number];
 
@@ -31,7 +31,7 @@ const COLUMNS: readonly Column<User>[] = [
 
 export function Users({ search }: { search: string }) {
   const users = useLive<UserList>("users", 10_000);
-  const columns = [...COLUMNS, ...useActionColumn<User>(({ user }) => <DeleteUser user={user} />)];
+  const columns = [...COLUMNS, ...useActionColumn<User>(["alterCluster"], ({ user }) => <DeleteUser user={user} />)];
   return (
     <>
       <div class="tools spread">
@@ -57,7 +57,7 @@ function CreateUser() {
     return { message: `Created user ${body.user}.` };
   };
   return (
-    <Action label="Create user" class="primary">
+    <Action label="Create user" needs="alterCluster" class="primary">
       <ActionDialog
         title="Create a user"
         consequence={
@@ -92,7 +92,7 @@ function DeleteUser({ user }: { user: string }) {
     return { message: `Deleted user ${user}.` };
   };
   return (
-    <Action label="Delete" subject={`user ${user}`} class="quiet">
+    <Action label="Delete" needs="alterCluster" subject={`user ${user}`} class="quiet">
       <ActionDialog
         title="Delete user"
         subject={user}

@@ -81,7 +81,7 @@ export function FullContent({ content: stored, path, query, fileName, label }: P
             Show all
           </button>
         )}
-        <a href={`/api/${path}${query}`} download={fileName}>
+        <a href={`api/${path}${query}`} download={fileName}>
           {isDecoded ? "Download original bytes" : "Download"}
         </a>
         <span role="alert">{error}</span>

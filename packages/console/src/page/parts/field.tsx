@@ -1,10 +1,13 @@
 import { useEffect, useState } from "preact/hooks";
+import { FormError } from "./form-error.tsx";
 
 interface Props {
   readonly label: string;
   readonly value: string;
   /** Called on Enter or blur. */
   readonly onChange: (value: string) => void;
+  /** Returns why a text is invalid, in which case that is shown and `onChange` is not called. */
+  readonly problemOf?: (value: string) => string | null;
   readonly type?: "text" | "search" | "number" | "datetime-local";
   readonly placeholder?: string;
   /** For number inputs. */
@@ -13,27 +16,40 @@ interface Props {
 }
 
 /** An input bound to one address value. Keeps the typed text across rerenders. */
-export function Field({ label, value, onChange, type = "text", placeholder, max, class: name }: Props) {
+export function Field({ label, value, onChange, problemOf, type = "text", placeholder, max, class: name }: Props) {
   const [text, setText] = useState(value);
-  useEffect(() => setText(value), [value]);
+  const [problem, setProblem] = useState<string | null>(null);
+  useEffect(() => {
+    setText(value);
+    setProblem(null);
+  }, [value]);
+  const commit = (entered: string) => {
+    const found = problemOf?.(entered) ?? null;
+    setProblem(found);
+    if (found === null) onChange(entered);
+  };
   return (
-    <label class="field">
-      <span>{label}</span>
-      <input
-        // The input's props are a union that does not accept a variable type.
-        {...({ type } as { type: "text" })}
-        class={name}
-        inputMode={type === "text" ? "numeric" : undefined}
-        min={type === "number" ? 0 : undefined}
-        max={max}
-        step={type === "datetime-local" ? 1 : undefined}
-        placeholder={placeholder}
-        spellcheck={false}
-        autocapitalize="none"
-        value={text}
-        onInput={(event) => setText(event.currentTarget.value)}
-        onChange={(event) => onChange(event.currentTarget.value)}
-      />
-    </label>
+    <>
+      <label class="field">
+        <span>{label}</span>
+        <input
+          // The input's props are a union that does not accept a variable type.
+          {...({ type } as { type: "text" })}
+          class={name}
+          inputMode={type === "text" ? "numeric" : undefined}
+          min={type === "number" ? 0 : undefined}
+          max={max}
+          step={type === "datetime-local" ? 1 : undefined}
+          placeholder={placeholder}
+          spellcheck={false}
+          autocapitalize="none"
+          value={text}
+          onInput={(event) => setText(event.currentTarget.value)}
+          aria-invalid={problem !== null}
+          onChange={(event) => commit(event.currentTarget.value)}
+        />
+      </label>
+      <FormError message={problem} />
+    </>
   );
 }

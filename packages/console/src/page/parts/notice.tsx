@@ -1,4 +1,5 @@
-import type { ComponentChildren } from "preact";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext } from "preact/hooks";
 import type { Live } from "../live.ts";
 import type { RequestError } from "../request.ts";
 import { Command } from "./text.tsx";
@@ -44,11 +45,19 @@ export function Failure({ error, retry }: { error: RequestError; retry?: () => v
   );
 }
 
-/** An overlay, so that the layout does not shift when the node disconnects and reconnects. */
+/** Whether the node that serves the console has stopped responding. One notice then covers the whole page. */
+export const IsNodeUnreachable = createContext(false);
+
+/** Marks data whose refresh has failed. */
 export function Stale({ error }: { error: RequestError }) {
+  return useContext(IsNodeUnreachable) ? null : <StaleNotice error={error} />;
+}
+
+/** An overlay, so that the layout does not shift when the node disconnects and reconnects. */
+export function StaleNotice({ error, children }: { error: RequestError; children?: ComponentChildren }) {
   return (
     <p class="stale" role="status">
-      {error.message} Showing the last known data.
+      {error.message.replace(/\.?$/, ".")} Showing the last known data. {children}
     </p>
   );
 }

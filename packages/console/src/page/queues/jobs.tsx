@@ -1,6 +1,6 @@
 import type { JobList, JobState, JobView, QueueName } from "../../api.ts";
-import { AllDeadLetterActions, JobActions } from "../actions/job-actions.tsx";
-import { useActionColumn } from "../actions/permitted.ts";
+import { AllDeadLetterActions, JOB_PERMISSIONS, JobActions } from "../actions/job-actions.tsx";
+import { useActionColumn } from "../actions/permitted.tsx";
 import { type Query, queryText } from "../address.ts";
 import { useLive } from "../live.ts";
 import { Preview } from "../parts/content.tsx";
@@ -34,8 +34,10 @@ export function Jobs({ queue, state, total, query }: Props) {
   const isChosen = (job: JobView) => uniqueIdOf(job) === chosenId && String(job.timeMs) === written;
   const linkToJob = (job: JobView) =>
     linkToQueue(queue, { state, cursor, job: uniqueIdOf(job), written: String(job.timeMs) });
-  const actions = useActionColumn<JobView>((job) => <JobActions queue={queue} path={path} job={job} isInRow />);
-  const hasActions = chosenId === undefined && state !== "active";
+  const actions = useActionColumn<JobView>(JOB_PERMISSIONS[state], (job) => (
+    <JobActions queue={queue} path={path} job={job} isInRow />
+  ));
+  const hasActions = chosenId === undefined;
   const columns = [...columnsOf(state, linkToJob), ...(hasActions ? actions : [])];
   return (
     <section aria-label={noun} class="jobs">

@@ -37,7 +37,7 @@ export function useFollowing({ topic, partition, filters, cursor, isOn, isHeld }
   const held = useRef(isHeld);
   held.current = isHeld;
   const selection = partition === undefined ? { all: "1" } : { partition };
-  const path = `/api/topics/${encodeURIComponent(topic)}/follow`;
+  const path = `api/topics/${encodeURIComponent(topic)}/follow`;
   const urlOf = (from: string) => path + queryText({ ...selection, ...filters, cursor: from, logicalTypes: "true" });
   const url = cursor === undefined ? undefined : urlOf(cursor);
 

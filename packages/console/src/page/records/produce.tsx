@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Produced, ProduceRecord } from "../../api.ts";
 import { numberIn, pairsIn, textIn } from "../actions/form.ts";
-import { useCanProduce } from "../actions/permitted.ts";
+import { useMay } from "../actions/permitted.tsx";
 import { SubmissionNotice, SubmitButton, useSubmission } from "../actions/submission.tsx";
 import { linkTo } from "../address.ts";
 import { Untrusted } from "../parts/text.tsx";
@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function ProduceButton({ onClick }: { onClick: () => void }) {
-  if (!useCanProduce()) return null;
+  if (!useMay("produce")) return null;
   return (
     <button type="button" class="primary" onClick={onClick}>
       Produce a record

@@ -1,4 +1,5 @@
 import type { Query } from "../address.ts";
+import { plainInteger } from "../format.ts";
 import { Field } from "../parts/field.tsx";
 import { Search } from "../parts/search.tsx";
 import { Toggle } from "../parts/toggle.tsx";
@@ -30,6 +31,7 @@ export function Toolbar({ query, partitionCount, change }: Props) {
           max={partitionCount - 1}
           placeholder="all"
           value={query.partition ?? ""}
+          problemOf={integerProblemOf}
           onChange={(partition) => change({ partition })}
         />
       )}
@@ -55,7 +57,8 @@ export function Toolbar({ query, partitionCount, change }: Props) {
           class="offset"
           placeholder="0"
           value={query.offset ?? ""}
-          onChange={(offset) => change({ offset: offset.replace(/\D/g, "") })}
+          problemOf={integerProblemOf}
+          onChange={(offset) => change({ offset: plainInteger(offset) ?? undefined })}
         />
       )}
       {position === "time" && (
@@ -69,6 +72,10 @@ export function Toolbar({ query, partitionCount, change }: Props) {
       <Search label="Search records" value={query.search ?? ""} onSearch={(search) => change({ search })} />
     </fieldset>
   );
+}
+
+function integerProblemOf(text: string): string | null {
+  return text.trim() === "" || plainInteger(text) !== null ? null : "Enter a whole number, such as 1000 or 1,000.";
 }
 
 const FILTERS = [

@@ -9,6 +9,13 @@ export interface Headline {
   readonly description: string;
 }
 
+/** Replaces any verdict while the overview cannot be refreshed. */
+export const STALE_HEADLINE: Headline = {
+  tone: "warn",
+  title: "The cluster's state is unknown",
+  description: "The figures below are the last known ones.",
+};
+
 /** If the latest check failed, the health is unknown. The results of the last successful check stay visible. */
 export function currentHealth(last: Health | undefined, failure: Error | undefined): Health | undefined {
   if (failure === undefined) return last;
@@ -17,6 +24,7 @@ export function currentHealth(last: Health | undefined, failure: Error | undefin
   return {
     quorum: last?.quorum ?? null,
     isQuorumLost: last?.isQuorumLost ?? false,
+    ...(last?.isRestricted && { isRestricted: true }),
     findings: [unknown, ...(last?.findings ?? [])],
   };
 }
@@ -94,6 +102,11 @@ export function headlineOf(
   if (problems.length > 0) {
     const description = "Not all nodes could be checked.";
     return { tone: "warn", title: "The cluster's health is unknown", description };
+  }
+  if (health.isRestricted) {
+    const description = "This covers the topics that you may see. Checking the nodes requires Describe on the cluster.";
+    if (topicCount === 0) return { tone: "pending", title: "No topics are visible to you", description };
+    return { tone: "good", title: "Your topics are in sync", description };
   }
   if (topicCount === 0) return { tone: "good", title: "Ready for the first record", description: "" };
   return {

@@ -9,7 +9,7 @@ import { type Column, Table } from "../parts/table.tsx";
 import { Untrusted } from "../parts/text.tsx";
 import { LatestEvents } from "./cluster-events.tsx";
 import { Findings } from "./cluster-findings.tsx";
-import { backupText, currentHealth, headlineOf, quorumText } from "./cluster-headline.ts";
+import { backupText, currentHealth, headlineOf, quorumText, STALE_HEADLINE } from "./cluster-headline.ts";
 import { GroupLags } from "./cluster-lags.tsx";
 import { Throughput } from "./cluster-throughput.tsx";
 import { MirrorSection } from "./mirror-summary.tsx";
@@ -32,15 +32,16 @@ export function ClusterView() {
   const live = useLive<Health>("health", EVERY_MS);
   const health = currentHealth(live.data, live.error);
   const timeline = useLive<Timeline>("timeline", TIMELINE_EVERY_MS).data;
+  const isStale = overview.error !== undefined;
   return (
     <Loaded of={health?.isQuorumLost ? withoutController(overview) : overview}>
       {(data) => (
         <div class="cluster">
-          <Headline overview={data} health={health} />
+          <Headline overview={data} health={health} isStale={isStale} />
           <Findings findings={live.data?.findings ?? []} />
           {data.hasMirror && <MirrorSection />}
           <Throughput throughput={data.clusterThroughput} timeline={timeline} />
-          {data.topicCount === data.internalTopicCount && (
+          {data.topicCount === data.internalTopicCount && !health?.isRestricted && (
             <Empty title="No topics yet" command="echo hello | chronik produce greetings">
               Produce a record to create one:
             </Empty>
@@ -48,13 +49,13 @@ export function ClusterView() {
           <div class="columns">
             <section aria-labelledby="nodes">
               <h2 id="nodes">Nodes</h2>
-              <Nodes overview={data} />
+              <Nodes overview={data} isStale={isStale} />
             </section>
             <section aria-labelledby="partitions">
               <h2 id="partitions">
                 Partitions {data.internalTopicCount > 0 && <span class="muted">including internal topics</span>}
               </h2>
-              <Partitions of={data.partitions} />
+              <Partitions of={data.partitions} isStale={isStale} />
             </section>
           </div>
           <div class="columns">
@@ -73,14 +74,16 @@ function withoutController(overview: Live<Overview>): Live<Overview> {
   return overview.data === undefined ? overview : { ...overview, data: { ...overview.data, controller: null } };
 }
 
-function Headline({ overview, health }: { overview: Overview; health: Health | undefined }) {
-  const { tone, title, description } = headlineOf(overview, health);
+function Headline({ overview, health, isStale }: { overview: Overview; health: Health | undefined; isStale: boolean }) {
+  const { tone, title, description } = isStale ? STALE_HEADLINE : headlineOf(overview, health);
+  const topics = counted(overview.topicCount - overview.internalTopicCount, "topic");
   return (
     <div class={`headline ${tone}`}>
       <h1>{title}</h1>
       <p>{description}</p>
       <p class="muted">
-        {counted(overview.nodes.length, "node")}, {counted(overview.topicCount - overview.internalTopicCount, "topic")}
+        {counted(overview.nodes.length, "node")},{" "}
+        {health?.isRestricted ? <a href={linkTo(["topics"])}>{topics} that you may see</a> : topics}
         {overview.controller === null ? "." : `, node ${overview.controller} is the controller.`}
         {health?.quorum && !health.isQuorumLost && ` ${quorumText(health.quorum)}`}
         {health?.backup && ` ${backupText(health.backup)}`}
@@ -89,7 +92,7 @@ function Headline({ overview, health }: { overview: Overview; health: Health | u
   );
 }
 
-function Nodes({ overview }: { overview: Overview }) {
+function Nodes({ overview, isStale }: { overview: Overview; isStale: boolean }) {
   const { total } = overview.partitions;
   const hasRacks = overview.nodes.some((node) => node.rack !== null);
   const columns: Column<ClusterNode>[] = [
@@ -104,7 +107,7 @@ function Nodes({ overview }: { overview: Overview }) {
       : []),
     {
       head: "State",
-      cell: (node) => <NodeState node={node} isCurrent={overview.controller !== null} />,
+      cell: (node) => <NodeState node={node} hasController={overview.controller !== null} isStale={isStale} />,
       class: "w-state",
     },
     {
@@ -118,14 +121,14 @@ function Nodes({ overview }: { overview: Overview }) {
   return <Table caption="Nodes" columns={columns} rows={overview.nodes} rowKey={(node) => String(node.nodeId)} />;
 }
 
-function NodeState({ node, isCurrent }: { node: ClusterNode; isCurrent: boolean }) {
+function NodeState({ node, hasController, isStale }: { node: ClusterNode; hasController: boolean; isStale: boolean }) {
   // Only a controller marks a node as offline.
-  if (!isCurrent && node.state === "online") return <State tone="warn">unknown</State>;
+  if (isStale || (!hasController && node.state === "online")) return <State tone="warn">unknown</State>;
   const { tone, description } = NODE_STATES[node.state];
   return <State tone={tone}>{description}</State>;
 }
 
-function Partitions({ of }: { of: Overview["partitions"] }) {
+function Partitions({ of, isStale }: { of: Overview["partitions"]; isStale: boolean }) {
   const { inSync } = of;
   const stopped = Math.max(of.underMinIsr, of.offline);
   const rows = [
@@ -136,14 +139,14 @@ function Partitions({ of }: { of: Overview["partitions"] }) {
   ] as const;
   return (
     <>
-      <div class="strip" aria-hidden="true">
+      <div class={isStale ? "strip is-stale" : "strip"} aria-hidden="true">
         {Object.entries({ good: inSync, warn: of.total - inSync - stopped, bad: stopped }).map(
           ([tone, flexGrow]) => flexGrow > 0 && <span key={tone} class={tone} style={{ flexGrow }} />,
         )}
       </div>
       <dl class="counts">
         {rows.map(({ name, number, tone }) => (
-          <div key={name} class={number > 0 ? tone : "none"}>
+          <div key={name} class={number > 0 && !isStale ? tone : "none"}>
             <dt>{name}</dt>
             <dd>{count(number)}</dd>
           </div>

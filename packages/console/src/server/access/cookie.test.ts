@@ -15,6 +15,6 @@ it("is specific to this node, which may share its host with others", () => {
 });
 
 it("is HttpOnly and SameSite, and Secure if the node uses HTTPS", () => {
-  expect(new SessionCookie(node, false).write("x")).toMatch(/=x; Path=\/; HttpOnly; SameSite=Strict$/);
+  expect(new SessionCookie(node, false).write("x")).toMatch(/=x; HttpOnly; SameSite=Strict$/);
   expect(new SessionCookie(node, true).write("x")).toMatch(/; SameSite=Strict; Secure$/);
 });

@@ -21,8 +21,11 @@ export class SessionCookie {
     return null;
   }
 
-  /** Returns a `set-cookie` value that lasts until the browser is closed. */
+  /**
+   * Returns a `set-cookie` value that lasts until the browser is closed. It has no `Path`, so the browser limits it to
+   * `/api` under the prefix of a proxy, and does not send it to the other applications on the proxy's host.
+   */
   write(id: string): string {
-    return `${this.#name}=${id}; Path=/; HttpOnly; SameSite=Strict${this.#isSecure ? "; Secure" : ""}`;
+    return `${this.#name}=${id}; HttpOnly; SameSite=Strict${this.#isSecure ? "; Secure" : ""}`;
   }
 }

@@ -20,9 +20,10 @@ import {
   replicatedPartitions,
   within,
 } from "@chronik/client";
-import { describeCluster, errorCodes } from "@chronik/kafka-protocol";
+import { describeCluster } from "@chronik/kafka-protocol";
 import type { Freshness, Health } from "../../api.ts";
 import type { ApiRequest } from "./api-request.ts";
+import { clusterOperations } from "./authorized-operations.ts";
 
 /** How long a live node may take to respond. */
 const TIMEOUT_MS = 3000;
@@ -35,7 +36,8 @@ export async function readFreshness({ cluster }: ApiRequest): Promise<Freshness>
 /** `GET health` */
 export async function readHealth(request: ApiRequest): Promise<Health> {
   const { cluster } = request;
-  const nodes = await cluster.brokers();
+  const isRestricted = !(await clusterOperations(cluster))("DESCRIBE");
+  const nodes = isRestricted ? [] : await cluster.brokers();
   const results = (await Promise.all(nodes.map((nodeId) => readReport(cluster, nodeId)))).flat();
   const reports = results.filter((result) => "findings" in result);
   const failures = results.filter((result) => "message" in result);
@@ -43,6 +45,7 @@ export async function readHealth(request: ApiRequest): Promise<Health> {
   const newest = newestReport(reports);
   const backup = backupOf(reports);
   return {
+    ...(isRestricted && { isRestricted }),
     ...(backup && { backup: { ageMs: backup.ageMs } }),
     quorum: newest === undefined ? null : { voters: newest.voters, toleratedFailures: newest.toleratedFailures },
     isQuorumLost:
@@ -85,9 +88,7 @@ async function readReport(cluster: Cluster, nodeId: number): Promise<(HealthRepo
     return [report, ...(hasFailed ? [failedDirectory(nodeId)] : []), ...space];
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
-    return error.kafkaCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED
-      ? [unknown("this user may not check the nodes", "sign in as a user with the Describe permission on the cluster")]
-      : [unknown(`node ${nodeId} could not be checked: ${error.message}`, "check that it is running and reachable")];
+    return [unknown(`node ${nodeId} could not be checked: ${error.message}`, "check that it is running and reachable")];
   }
 }
 

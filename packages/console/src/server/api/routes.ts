@@ -2,6 +2,7 @@ import type { Job } from "../thread/messages.ts";
 import { ACTION_ROUTES } from "./actions/routes.ts";
 import { type ApiRequest, type Handler, RequestError } from "./api-request.ts";
 import { readBrokerConfigs } from "./configs.ts";
+import { listConsoles } from "./consoles.ts";
 import { listAllGroups, readDeliveries, readGroup } from "./groups.ts";
 import { readFreshness, readHealth } from "./health.ts";
 import {
@@ -15,6 +16,7 @@ import {
 } from "./jobs.ts";
 import { readMirror } from "./mirror.ts";
 import { readOverview } from "./overview.ts";
+import { readPermissions } from "./permissions.ts";
 import { produceRecord } from "./produce.ts";
 import { listQueues, readDeadLetters, readQueueCounts, readSchedules } from "./queues.ts";
 import { downloadContent, downloadDecoded, downloadHeader, readHeaders } from "./records/download.ts";
@@ -39,6 +41,8 @@ const ROUTES: readonly Route[] = [
   route("GET overview", readOverview),
   route("GET health", readHealth),
   route("GET freshness", readFreshness),
+  route("GET consoles", listConsoles),
+  route("GET permissions", readPermissions),
   route("GET mirror", readMirror),
   route("GET topic-names", listTopicNames),
   route("GET topic-usage", readTopicUsage),

@@ -2,6 +2,7 @@ import {
   type Cluster,
   checkOffsets,
   EARLIEST,
+  findDeniedTopic,
   findInactiveGroup,
   findOffsets,
   jobLossOfReset,
@@ -48,7 +49,10 @@ export async function previewReset({ cluster, query }: ApiRequest, [group]: read
   if (to === null) throw new RequestError(400, `the new position is invalid: ${offsetSpecProblem(text)}`);
   const { exists, offsets, notes } = await planOffsetReset(cluster, group!, { to, topics: query.getAll("topic") });
   if (!exists) throw unknownGroup(group!);
-  const { topics } = await cluster.describe([...new Set(offsets.map(({ topic }) => topic))]);
+  const names = [...new Set(offsets.map(({ topic }) => topic))];
+  const denied = await findDeniedTopic(cluster, names, "READ");
+  if (denied !== null) throw new RequestError(403, `resetting the offsets of topic ${denied} requires Read on it`);
+  const { topics } = await cluster.describe(names);
   const topicIds = new Map(topics.map(({ name, topicId }) => [name, uuidToBase64(topicId)]));
   return {
     notes: [...notes, ...(await jobLossOfReset(cluster, group!, offsets))],
