@@ -60,6 +60,8 @@ interface Figures {
   readonly reads: ReadTimes;
   readonly readyMs: number;
   readonly schedulingMs: number;
+  /** Compared with the server that had just started without jobs. */
+  readonly restartedGrowthBytes: number;
 }
 
 async function run(directory: string, signal: AbortSignal): Promise<void> {
@@ -79,6 +81,7 @@ async function run(directory: string, signal: AbortSignal): Promise<void> {
 async function measure(systems: readonly System[], signal: AbortSignal): Promise<Figures[]> {
   const throughput = (system: System) => withClient(system, (client) => measureJobsPerSecond(client, jobs, signal));
   const latency = (system: System) => withClient(system, (client) => measureLatencyMs(client, LATENCY_JOBS, signal));
+  const bytesAtStart = systems.map((system) => system.residentBytes());
   const latencies = await takeTurns(systems, { rounds, unit: "ms from add() to the handler" }, latency);
   const rates = await takeTurns(systems, { rounds, unit: "jobs/s" }, throughput);
   const bytesBefore = systems.map((system) => system.residentBytes());
@@ -101,6 +104,7 @@ async function measure(systems: readonly System[], signal: AbortSignal): Promise
       memoryGrowthBytes: system.residentBytes() - bytesBefore[index]!,
       reads: reads[index]!,
       ...(await measureRestart(system, delayed)),
+      restartedGrowthBytes: system.residentBytes() - bytesAtStart[index]!,
     });
   }
   return figures;
@@ -124,12 +128,13 @@ function formatTable(summary: readonly Figures[]): string {
     readRow("  lookup of an unknown id", "miss"),
     row("  restart after SIGKILL until ready", ({ readyMs }) => `${formatInteger(readyMs)} ms`),
     row("  restart until a delayed job is accepted", ({ schedulingMs }) => `${formatInteger(schedulingMs)} ms`),
+    row("  growth of the memory after that restart", (each) => `${formatInteger(each.restartedGrowthBytes / 1e6)} MB`),
   ].join("\n");
 }
 
 function formatTargets(chronik: Figures, bullMq: Figures): string {
   const ratio = chronik.jobsPerSecond / bullMq.jobsPerSecond;
-  const growthBytes = chronik.memoryGrowthBytes;
+  const growthBytes = Math.max(chronik.memoryGrowthBytes, chronik.restartedGrowthBytes);
   const readMs = Math.max(...Object.values(chronik.reads).map(({ slowestMs }) => slowestMs));
   const row = (label: string, value: string, isMet: boolean) =>
     formatRow([label, value, isMet ? "met" : "MISSED"], 46, 28);

@@ -11,6 +11,16 @@ const change = fc.record({
   salt: fc.nat(1000),
 });
 
+test("a large index keeps its entries and aliases while it frees the memory that it has outgrown", () => {
+  const index = new DueIndex();
+  const count = 70_000;
+  for (let key = 0; key < count; key++) index.set([key, 0, 0], 1, count - key, key, key === 5 ? 77 : 0);
+  expect(index.due(2, 10).map(({ offset }) => offset)).toEqual([count - 1, count - 2]);
+  for (let key = 10; key < count; key++) index.delete([key, 0, 0]);
+  expect(index.due(Infinity, Infinity).map(({ offset }) => offset)).toEqual([9, 8, 7, 6, 5, 4, 3, 2, 1, 0]);
+  expect(index.withAlias(1, 77).map(({ offset }) => offset)).toEqual([5]);
+});
+
 test("the index agrees with a map while it grows and shrinks", () => {
   const property = fc.property(fc.array(change, { maxLength: 12 }), (changes) => {
     const index = new DueIndex();

@@ -1,7 +1,7 @@
 /**
  * Locates the current record of each key in a schedule topic, by key and in the order of due times.
  *
- * It is a chained hash table and a binary heap over the same slots, in typed arrays: 49 bytes per slot, which the
+ * It is a chained hash table and a binary heap over the same slots, in typed arrays: 43 bytes per slot, which the
  * garbage collector does not have to visit. Keys are compared by 96 bits of a keyed hash, so the probability of a
  * collision among 50 million keys is about 10⁻¹⁴.
  */
@@ -25,6 +25,18 @@ const PARKED_MS = 2 ** 44;
 const WORDS = 3;
 const CAPACITY_MIN = 64;
 const NONE = -1;
+const SLOTS_PER_BUCKET = 2;
+/** Of all arrays. The aliases take another 4 bytes, but no physical memory in a large index that has none. */
+const SLOT_BYTES = 4 * WORDS + 1 + 8 + 8 + 4 + 4 / SLOTS_PER_BUCKET + 4 + 4;
+/**
+ * glibc maps a block of this size on its own, and unmaps it when it is freed. It keeps smaller ones, and once a large one
+ * of those has been freed, it keeps twice as much unused memory from then on. A large index therefore reserves at least
+ * this much, of which only the pages that it writes become resident.
+ */
+const MAPPED_BYTES = 33 * 1024 * 1024;
+const LARGE_BYTES = 2 * 1024 * 1024;
+
+type ViewType<View> = new (buffer: ArrayBuffer, byteOffset: number, length: number) => View;
 
 class Slots {
   readonly words: Int32Array;
@@ -40,17 +52,38 @@ class Slots {
   readonly heap: Int32Array;
   readonly positions: Int32Array;
 
+  readonly #buffer: ArrayBuffer;
+
   /** @param capacity A power of two. */
   constructor(capacity: number) {
-    this.words = new Int32Array(capacity * WORDS);
-    this.types = new Uint8Array(capacity);
-    this.dueMs = new Float64Array(capacity);
-    this.offsets = new Float64Array(capacity);
-    this.aliases = new Int32Array(capacity);
-    this.next = new Int32Array(capacity);
-    this.buckets = new Int32Array(capacity).fill(NONE);
-    this.heap = new Int32Array(capacity);
-    this.positions = new Int32Array(capacity);
+    const bytes = capacity * (SLOT_BYTES + 4);
+    const buffer = new ArrayBuffer(bytes < LARGE_BYTES ? bytes : Math.max(bytes, MAPPED_BYTES));
+    let endByte = 0;
+    const allocate = <View extends ArrayBufferView>(Type: ViewType<View>, length: number): View => {
+      const view = new Type(buffer, endByte, length);
+      endByte += view.byteLength;
+      return view;
+    };
+    this.#buffer = buffer;
+    this.dueMs = allocate(Float64Array, capacity);
+    this.offsets = allocate(Float64Array, capacity);
+    this.words = allocate(Int32Array, capacity * WORDS);
+    this.aliases = allocate(Int32Array, capacity);
+    this.next = allocate(Int32Array, capacity);
+    this.buckets = allocate(Int32Array, capacity / SLOTS_PER_BUCKET).fill(NONE);
+    this.heap = allocate(Int32Array, capacity);
+    this.positions = allocate(Int32Array, capacity);
+    this.types = allocate(Uint8Array, capacity);
+  }
+
+  /** Reading a page that was never written does not make it resident. */
+  setAlias(slot: number, alias: number): void {
+    if (this.aliases[slot] !== alias) this.aliases[slot] = alias;
+  }
+
+  /** Frees the memory of a large index at once. A node can run for a long time without a full garbage collection. */
+  release(): void {
+    if (this.#buffer.byteLength >= LARGE_BYTES) this.#buffer.transfer(0);
   }
 }
 
@@ -88,7 +121,7 @@ export class DueIndex {
     slots.types[slot] = type;
     slots.dueMs[slot] = dueMs;
     slots.offsets[slot] = offset;
-    slots.aliases[slot] = alias;
+    slots.setAlias(slot, alias);
     this.#countByType[type] = this.count(type) + 1;
     this.#settle(slot, slots.positions[slot]!);
   }
@@ -112,7 +145,7 @@ export class DueIndex {
       next[previous] = next[slot]!;
     }
     next[slot] = this.#free;
-    this.#slots.aliases[slot] = 0;
+    this.#slots.setAlias(slot, 0);
     this.#free = slot;
     this.#countByType[types[slot]!]!--;
     const last = heap[--this.#size]!;
@@ -255,8 +288,9 @@ export class DueIndex {
       slots.types[position] = old.types[slot]!;
       slots.dueMs[position] = old.dueMs[slot]!;
       slots.offsets[position] = old.offsets[slot]!;
-      slots.aliases[position] = old.aliases[slot]!;
+      slots.setAlias(position, old.aliases[slot]!);
     }
+    old.release();
   }
 
   /** Restores the heap order, starting with the slot at the given position. */
