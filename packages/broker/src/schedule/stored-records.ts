@@ -13,6 +13,7 @@ import {
   type RecordHeader,
   Writer,
 } from "@chronik/kafka-protocol";
+import { concat } from "../peers/index.ts";
 import type { RequestOrigin } from "../ports.ts";
 import type { Repeat } from "./repeat.ts";
 
@@ -93,6 +94,8 @@ export interface StoredRecord {
   readonly value: Uint8Array | null;
 }
 
+const SHARED_BYTES_MAX = 1024;
+
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 const writer = new Writer();
@@ -129,8 +132,15 @@ export function headerText({ headers }: Payload, name: string): string | null {
   return value ? decodeText(value) : null;
 }
 
+/** A short array lives on the heap, whereas `TextEncoder` allocates a buffer outside of it for every key. */
 export function encodeKey(key: string): Uint8Array {
-  return encoder.encode(key);
+  const bytes = new Uint8Array(key.length);
+  for (let at = 0; at < key.length; at++) {
+    const code = key.charCodeAt(at);
+    if (code > 0x7f) return encoder.encode(key);
+    bytes[at] = code;
+  }
+  return bytes;
 }
 
 export function encodeValue(stored: Stored): Uint8Array {
@@ -156,7 +166,8 @@ export function encodeValue(stored: Stored): Uint8Array {
       writer.compactBytes(bytes);
     }
   } else if (stored.keepMs) writer.int64(stored.keepMs);
-  return writer.takeCopy();
+  // Small values share a slab. A buffer for each would fragment the native heap while many jobs are added.
+  return writer.bytesWritten < SHARED_BYTES_MAX ? concat(writer.take()) : writer.takeCopy();
 }
 
 /** Returns a copy, because the log may reuse the memory of a read. Throws if the value is malformed. */
