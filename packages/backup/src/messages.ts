@@ -31,6 +31,8 @@ export interface RestoreTopicRequest {
   readonly dryRun: boolean;
   /** Whether to leave out the groups and the companions. */
   readonly recordsOnly?: boolean | undefined;
+  /** Whether the client can merge a copy into a topic of a queue that was re-created. */
+  readonly merges?: boolean | undefined;
 }
 
 export interface RestoreProgress {
@@ -136,6 +138,8 @@ export interface TopicRestorePlan {
   /** The first of the groups. */
   readonly groups?: readonly PlannedGroup[];
   readonly companions?: readonly Companion[];
+  /** Whether the topic is a queue that exists. Only the warnings and the companions apply then. */
+  readonly queueExists?: boolean;
 }
 
 export interface PlannedGroup {
@@ -147,7 +151,7 @@ export interface PlannedGroup {
   readonly configs: readonly string[];
 }
 
-/** A deleted schedule topic or dead-letter topic, as the arguments of its own restore. */
+/** A deleted topic of a queue, as the arguments of its own restore. */
 export interface Companion {
   readonly topic: string;
   readonly name: string;

@@ -19,7 +19,7 @@ import { releaseForeignHolds } from "./ownership/foreign-holds.ts";
 import type { Ownership } from "./ownership/ownership.ts";
 import type { Searches } from "./restore/searches.ts";
 import type { TopicRestorer } from "./restore/topic-restorer.ts";
-import type { TopicSearch } from "./restore/topic-search.ts";
+import type { SearchResult } from "./restore/topic-search.ts";
 import { beginTopicRestore } from "./restore/topic-source.ts";
 
 /** The maximum number of requests of each operation that are in progress. */
@@ -37,7 +37,7 @@ export interface OperationParts {
   readonly scope: Scope;
   readonly ownership: Ownership;
   readonly restorer: TopicRestorer;
-  readonly searches: Searches<TopicSearch>;
+  readonly searches: Searches<SearchResult>;
   isRunning(): boolean;
 }
 

@@ -20,7 +20,7 @@ import type { ObjectStore } from "./ports.ts";
 import { Repairs } from "./repair/repairs.ts";
 import { Searches } from "./restore/searches.ts";
 import { TopicRestorer } from "./restore/topic-restorer.ts";
-import type { TopicSearch } from "./restore/topic-search.ts";
+import type { SearchResult } from "./restore/topic-search.ts";
 import { Sealer } from "./sealed/sealer.ts";
 import { type BackupSettings, DEFAULT_TUNING } from "./settings.ts";
 import { VerifiedRemoval } from "./tiering/local-removal.ts";
@@ -50,7 +50,7 @@ export class Backup implements BackupService {
   readonly #repairs: Repairs;
   readonly #uploader: Uploader;
   readonly #restorer: TopicRestorer;
-  readonly #searches: Searches<TopicSearch>;
+  readonly #searches: Searches<SearchResult>;
   readonly #probe: StoreProbe;
   readonly #departures: Departures;
   readonly #lastPoint: LastPoint;

@@ -144,7 +144,18 @@ export { isProduce, summarizeRequest } from "./requests/session/batch-summaries.
 export { FrameError, FrameReader } from "./requests/session/frame-reader.ts";
 export type { FramedInput, FramedSession, ReceivedFrame, ReceivedProgress } from "./requests/session/framed-input.ts";
 export { encodeOutbox, outboxIn } from "./schedule/outbox-records.ts";
-export type { OutboxBatch, StoredOutbox } from "./schedule/stored-records.ts";
+export {
+  canceledKeyIn,
+  decodeValue as decodeScheduledValue,
+  jobIdIn as scheduledJobIdIn,
+  KEYS as SCHEDULE_KEYS,
+  type OutboxBatch,
+  type Payload,
+  type StoredJob,
+  type StoredOutbox,
+  type StoredRepeating,
+  TYPES as SCHEDULE_TYPES,
+} from "./schedule/stored-records.ts";
 export { aclProblem } from "./security/authorization/acl-problems.ts";
 export { SUBJECT_PREFIX } from "./security/authorization/acls.ts";
 export { DenialLog } from "./security/authorization/denial-log.ts";

@@ -85,8 +85,8 @@ export * from "./mirror/mirror.ts";
 export { readHealth, readNodeReport } from "./node-report.ts";
 // Job queues.
 export { checkUnambiguous } from "./queues/ambiguous-ids.ts";
-export { ERROR_HEADER_PREFIX, jobKeyOf } from "./queues/dead-letter-headers.ts";
-export { checkLimit, findDeadLetterTopic } from "./queues/dead-letter-log.ts";
+export { ERROR_HEADER_PREFIX, jobIdIn, jobKeyOf, REQUEST_HEADERS, textOf } from "./queues/dead-letter-headers.ts";
+export { checkLimit, findDeadLetterTopic, isRemaining, openLogs } from "./queues/dead-letter-log.ts";
 export {
   countDeadLetters,
   type DeadLetter,
@@ -94,7 +94,14 @@ export {
   readOldestDeadLetters,
 } from "./queues/dead-letters.ts";
 export { findDefaultGroups } from "./queues/default-group.ts";
-export { cancelJob, cancelRetries, type DueTime, jobIdRelease, rescheduleJob } from "./queues/delayed-job-changes.ts";
+export {
+  cancelJob,
+  cancelRetries,
+  type DueTime,
+  holdingRecord,
+  jobIdRelease,
+  rescheduleJob,
+} from "./queues/delayed-job-changes.ts";
 export { headersOf, isDelayedForAllGroups, readStoredJobs } from "./queues/delayed-jobs.ts";
 export { discardDeadLetters } from "./queues/discard.ts";
 export { drainQueue } from "./queues/drain.ts";
@@ -115,6 +122,7 @@ export {
   OUTCOME_STATES,
   type OutcomeState,
   outcomeRecord,
+  parseOutcomeRecord,
 } from "./queues/outcome-records.ts";
 export { findOutcome, listOutcomes } from "./queues/outcomes.ts";
 export type { PartialResult } from "./queues/partial-read.ts";
@@ -135,7 +143,7 @@ export { redrive } from "./queues/redrive.ts";
 export { removeJob } from "./queues/remove-job.ts";
 export { mayBeCompacted, readCompaction, withGzipFallback } from "./queues/rewrite-job.ts";
 export { listSchedules, type Schedule } from "./queues/schedules.ts";
-export { POSITION, rangeFrom, readRanges } from "./queues/unfinished-jobs.ts";
+export { idOf as idOfJob, POSITION, rangeFrom, readRanges } from "./queues/unfinished-jobs.ts";
 export { findUnsafeCancellations, findUnsafeRemovals } from "./reassignments/dry-run.ts";
 // Reassignments and leader elections.
 export { electPartitionLeaders } from "./reassignments/elections.ts";

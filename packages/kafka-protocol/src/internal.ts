@@ -8,6 +8,7 @@ export { RECORD_TOPIC_CONFIGS } from "./config/record-topic-configs.ts";
 export * from "./config/redrive-progress.ts";
 export * from "./config/scheduling.ts";
 export { THROTTLE_MARKER } from "./config/throttle-marker.ts";
+export * from "./config/topic-lineage.ts";
 export * from "./operations/index.ts";
 export { AbortedTransactions } from "./records/aborted-transactions.ts";
 export {

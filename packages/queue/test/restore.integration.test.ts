@@ -5,6 +5,7 @@
  */
 
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type Job, UnrecoverableError } from "@chronik/queue";
 import type { RunningKafka } from "@chronik/server";
 import { expect } from "vitest";
@@ -153,18 +154,14 @@ test.for([
   expect(runs.counts).toEqual(ONCE_EACH);
 });
 
-/** In the order of the guide's table. */
-const SINGLE_TOPICS = ["emails.scheduled", "dlq.emails", "emails"];
-
 test.for([
-  { deleted: TOPICS, restored: ["emails"] },
-  { deleted: TOPICS, restored: SINGLE_TOPICS },
-  { deleted: ["emails"], restored: ["emails"] },
-  { deleted: ["emails.scheduled"], restored: ["emails.scheduled"] },
-  { deleted: ["emails", "dlq.emails"], restored: ["dlq.emails", "emails"] },
+  { deleted: TOPICS },
+  { deleted: ["emails"] },
+  { deleted: ["emails.scheduled"] },
+  { deleted: ["emails", "dlq.emails"] },
 ])(
-  "after $deleted were re-created, restoring $restored twice as the guide says loses and repeats no job",
-  async ({ deleted, restored }, { bucket }) => {
+  "after $deleted were re-created, one command loses and repeats no job of any group",
+  async ({ deleted }, { bucket }) => {
     const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
     const { brokers } = kafka;
     const groups = ["emails", "audit"];
@@ -187,37 +184,143 @@ test.for([
         await queue.add(data, { jobId: data, backoff: DAY_MS / 2 });
       }
       await until(() => workers.every(({ completed, failed }) => completed.length === 1 && failed.length === 1));
-      for (const { worker } of workers) await worker.close();
+      await workers[0]!.worker.close();
+      await queue.add(`${age}-half`);
+      await until(() => workers[1]!.completed.length === 2);
+      await workers[1]!.worker.close();
       await queue.add(`${age}-delayed`, { delay: DAY_MS / 2 });
       await queue.close();
       for (const group of groups) {
-        for (const name of [...groups, "delayed"]) expected.push(`${group} ${age}-${name} 0`);
+        for (const name of [...groups, "half", "delayed"]) expected.push(`${group} ${age}-${name} 0`);
         expected.push(`${group} ${age}-${group} 1`);
       }
-      if (age === "new") {
-        await backUp(kafka);
-        const { code, output } = await chronik(kafka, `restore --topic ${deleted[0]}`);
-        expect([code, output]).toEqual([1, expect.stringContaining("see docs/operations/restore-a-queue.md")]);
-      }
-      for (const topic of deleted) await kafka.deleteTopic(topic);
+      if (age === "old") for (const topic of deleted) await kafka.deleteTopic(topic);
     }
 
-    const times: string[][] = [];
-    for (const topic of restored) times.push(await deletionTimes(kafka, topic, 2));
-    for (const [index, topic] of restored.entries()) {
-      const output = await succeed(kafka, `restore --topic ${topic} --at ${times[index]![0]}`);
-      expect(output).not.toContain("stop the topic's consumers");
-    }
-    for (const [index, topic] of restored.entries()) {
-      const name = topic.replace("emails", "emails-interim");
-      await succeed(kafka, `restore --topic ${topic} --at ${times[index]![1]} --as ${name}`);
-    }
+    await succeed(kafka, "restore --topic emails");
     await kafka.advanceTime(DAY_MS);
-    for (const topic of ["emails", "emails-interim"]) work(topic);
+    work("emails");
     await until(() => runs.length >= expected.length);
     expect(runs.sort()).toEqual(expected.sort());
   },
 );
+
+test("a queue is merged into the one that running clients have re-created", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const { brokers } = kafka;
+  const runs = new Runs();
+  await fillQueue(kafka, runs);
+  await succeed(kafka, "topics alter emails --config max.message.bytes=3000000 --yes");
+  const queue = openQueue<string>("emails", { brokers });
+  await queue.add("held", { jobId: "held", removeOnComplete: true });
+  await eventually("the delivery of the job", async () => (await queue.getJobCounts()).waiting === 3);
+  for (const id of ["canceled", "removed", "replaced"]) await queue.add(id, { jobId: id, delay: DAY_MS / 2 });
+  await queue.add("throttled", { deduplication: { id: "once" }, delay: DAY_MS / 2 });
+  for (const id of ["dropped", "changed"]) await queue.upsertSchedule(id, { every: DAY_MS }, id);
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+
+  await queue.add("new");
+  await queue.cancel("canceled");
+  await queue.remove("removed");
+  await queue.add("replacement", { jobId: "replaced", delay: DAY_MS / 2 });
+  await queue.removeSchedule("dropped");
+  await queue.upsertSchedule("changed", { every: DAY_MS }, "changed again");
+  expect(await succeed(kafka, "restore --topic emails --dry-run")).toContain("emails was re-created");
+  let isAdding = true;
+  const added: Record<string, number> = {};
+  const adding = (async () => {
+    for (let count = 0; isAdding; count++, await sleep(20)) {
+      await queue.add(`during ${count}`);
+      added[`during ${count}`] = 1;
+    }
+  })();
+  const output = await succeed(kafka, "restore --topic emails").finally(() => (isAdding = false));
+  await adding;
+  expect(output).toContain("merged into emails: 3 waiting jobs, 3 scheduled jobs, 1 dead letter, 0 outcomes");
+  expect(output.match(/(?<=left out )[^,]+/g)!.sort()).toEqual([
+    ...["job:canceled", "job:removed", "job:replaced", "schedule:changed", "schedule:dropped"],
+  ]);
+  const again = await chronik(kafka, "restore --topic emails");
+  expect(again).toEqual({ code: 1, output: expect.stringContaining("has already been restored") });
+  const { topics } = await adminOf(kafka).describe(null);
+  expect(topics.filter(({ name }) => name!.includes("restored"))).toEqual([]);
+  expect(await succeed(kafka, "topics describe emails")).toContain("max.message.bytes=3000000");
+  expect(await queue.add("duplicate", { jobId: "held" })).toMatchObject({ deduplicated: true });
+  const { jobs } = await queue.getJobs({ state: "waiting", limit: 1000 });
+  expect(new Set(jobs.map(({ id }) => id)).size).toBe(jobs.length);
+  expect(jobs.find(({ data }) => data === "stuck")!.id).toMatch(/^restored-[\da-f]{8}:0:1$/);
+
+  runs.isRestored = true;
+  openWorker("emails", runs.handler, { brokers });
+  await kafka.advanceTime(DAY_MS);
+  const expected = { ...ONCE_EACH, ...added, held: 1, throttled: 1, new: 1, replacement: 1, "changed again": 1 };
+  await until(() => Object.keys(expected).every((data) => runs.counts[data]) && runs.counts.stuck === 2);
+  expect(runs.counts).toEqual(expected);
+  expect((await queue.getDeadLetters()).map(({ data }) => data)).toEqual(["bad-kept"]);
+});
+
+test("a merge that has failed continues when the command is repeated", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const runs = new Runs();
+  await fillQueue(kafka, runs);
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  await openQueue("emails", { brokers: kafka.brokers }).setup();
+  // The dead letters are merged last.
+  await succeed(kafka, "topics alter dlq.emails --config max.message.bytes=100 --yes");
+  expect(await chronik(kafka, "restore --topic emails")).toMatchObject({ code: 1 });
+  await succeed(kafka, "topics alter dlq.emails --config max.message.bytes=100000 --yes");
+  expect(await succeed(kafka, "restore --topic emails")).toContain("0 waiting jobs, 0 scheduled jobs, 1 dead letter");
+  runs.isRestored = true;
+  openWorker("emails", runs.handler, { brokers: kafka.brokers });
+  await finishJobs(kafka, runs);
+  expect(runs.counts).toEqual(ONCE_EACH);
+});
+
+test("a queue that another Kafka client has re-created as a plain topic becomes a queue again", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const runs = new Runs();
+  await fillQueue(kafka, runs);
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  await succeed(kafka, "topics create emails");
+  await succeed(kafka, "restore --topic emails");
+  expect(await succeed(kafka, "topics describe emails")).toContain("chronik.schedule.source=emails.scheduled");
+  runs.isRestored = true;
+  openWorker("emails", runs.handler, { brokers: kafka.brokers });
+  await finishJobs(kafka, runs);
+  expect(runs.counts).toEqual(ONCE_EACH);
+});
+
+test.for([
+  { deleted: [...TOPICS, "emails.outcomes"], later: "nothing" },
+  { deleted: TOPICS, later: "nothing" },
+  { deleted: [...TOPICS, "emails.outcomes"], later: "a plain job" },
+  { deleted: [...TOPICS, "emails.outcomes"], later: "outcomes" },
+  { deleted: TOPICS, later: "outcomes" },
+])("the outcomes return after the deletion of $deleted and $later", async ({ deleted, later }, { bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const { brokers } = kafka;
+  const finish = async (age: string, jobIds: (string | undefined)[]) => {
+    const queue = openQueue<string>("emails", { brokers });
+    const { worker } = openWorker<string>("emails", ({ data }) => data, { brokers });
+    for (const jobId of jobIds) await queue.waitUntilFinished(await queue.add(age, { jobId, keepOutcome: true }));
+    await worker.close();
+    await queue.close();
+  };
+  await finish("old", [undefined, "kept", "reused"]);
+  const before = await openQueue("emails", { brokers }).getOutcome("kept");
+  for (const topic of deleted) await kafka.deleteTopic(topic);
+  const queue = openQueue<string>("emails", { brokers });
+  if (later === "outcomes") await finish("new", [undefined, "reused"]);
+  if (later === "a plain job") await queue.add("plain");
+
+  const { merged } = JSON.parse(await succeed(kafka, "restore --topic emails --json"));
+  const resultOf = async (id: string) => (await queue.getOutcome(id))?.result;
+  expect(await queue.getOutcome("kept")).toEqual(before);
+  expect(await queue.waitUntilFinished("kept")).toBe("old");
+  expect(await resultOf(`${merged?.idPrefix ?? ""}0:0`)).toBe("old");
+  expect(await resultOf("0:0")).toBe({ nothing: "old", outcomes: "new" }[later]);
+  expect(await resultOf("reused")).toBe(later === "outcomes" ? "new" : "old");
+});
 
 test("a queue does not get the companions of an earlier queue of its name", async ({ bucket }) => {
   const kafka = await start({ configs: bucket.configs });

@@ -3,7 +3,7 @@
 // under transactional load, restored and expanded. The tiered topic of the other page is part of both drills. The guide
 // for queues is followed on one node, with a queue that a producer has re-created and that has a retry.
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasMinio, NO_MINIO, startMinio } from "../../minio.ts";
@@ -128,26 +128,8 @@ async function restoreQueue({ directory, root, installed }: Setup): Promise<void
   const cluster = await Cluster.prepare(project, installed);
   const queue = pack("packages/queue", join(directory, "backup-queue.tgz"));
   const page = join(root, "docs/operations/restore-a-queue.md");
-  // Like the reader, take the times for --at from the list of deleted topics: a topic's first deletion, or its second.
-  const times = new Map<string | undefined, string[]>();
-  const withTime = (code: string) => {
-    const [first, second] = times.get(/--topic (\S+)/.exec(code)?.[1]) ?? [];
-    return code.replace(TIME_OF_PAGE, first!).replace(LATER_TIME_OF_PAGE, second!);
-  };
-  const toOwn = (code: string) => cluster.toOwn(withListeners(withTarballs(withTime(code), { queue })));
-  const asOnPage = (output: string) => {
-    const rows = Map.groupBy(output.matchAll(/^(\S+Z) +(\S+)$/gm), ([, , topic]) => topic);
-    for (const [topic, own] of rows)
-      times.set(
-        topic,
-        own.map(([, time]) => time!),
-      );
-    const later = [...times.values()].map(([, second]) => second);
-    return withDeletionsByName(
-      output.replaceAll(TIMES, (time) => (later.includes(time) ? LATER_TIME_OF_PAGE : TIME_OF_PAGE)),
-    );
-  };
-  const options = { page, project, environment: cluster.environment, toOwn, asOnPage };
+  const toOwn = (code: string) => cluster.toOwn(withListeners(withTarballs(code, { queue })));
+  const options = { page, project, environment: cluster.environment, toOwn, asOnPage: withTimeOfPage };
   // The exercise comes last on the page, and its node is stopped at its end.
   await followPage({ ...options, sections: ["Try it on your laptop"] });
   const start = codeBlocks(page).find(({ code }) => code.startsWith("chronik start "))!;
@@ -155,33 +137,12 @@ async function restoreQueue({ directory, root, installed }: Setup): Promise<void
   try {
     await node.prints("…node is ready…");
     await followPage({ ...options, sections: ["Restore the queue"] });
-    await requireJobs(cluster, "waiting", ["alan@example.com", "edsger@example.com"]);
-    await requireJobs(cluster, "delayed", ["barbara@example.com"]);
-    await finishInterimQueue(cluster, page);
-    await followPage({ ...options, sections: ["Finish the interim queue", "Recover the outcomes"] });
+    await requireJobs(cluster, "waiting", ["alan@example.com", "donald@example.com", "edsger@example.com"]);
+    await requireJobs(cluster, "delayed", ["barbara@example.com", "bob@down.example"]);
     await requireJobs(cluster, "dead", ["bob@down.example", "not-an-address"]);
   } finally {
     await node.interrupt();
   }
-}
-
-/**
- * Runs the page's worker, and checks that it gets the interim queue's waiting job, and its retry as a second attempt.
- *
- */
-async function finishInterimQueue(cluster: Cluster, page: string): Promise<void> {
-  const { code } = codeBlocks(page).find(({ heading }) => heading === "Finish the interim queue")!;
-  const program = `
-    import { Worker } from "@chronik/queue";
-    const brokers = ["localhost:9092"];
-    const sendEmail = ({ data, attemptsMade }) => console.log(data.to, attemptsMade);
-    ${code}
-    let count = 0;
-    worker.on("completed", () => ++count === 2 && worker.close());`;
-  writeFileSync(join(cluster.project, "interim.mjs"), cluster.toOwn(program));
-  await cluster.run("chronik queues promote emails-interim --id invoice-7");
-  assert.equal((await cluster.run("node interim.mjs | sort")).trim(), "bob@down.example 1\ndonald@example.com 0");
-  assert.match(await cluster.run("chronik queues list"), /^emails-interim +emails +0 +0 +0 +0$/m);
 }
 
 /**
@@ -195,12 +156,6 @@ async function requireJobs(cluster: Cluster, state: string, addresses: string[])
   await terminal.ended();
   const jobs = terminal.output.trim().split("\n");
   assert.deepEqual(jobs.map((line) => JSON.parse(JSON.parse(line).value).to).sort(), addresses);
-}
-
-/** The order of topics that one command has deleted depends on the milliseconds between them. */
-function withDeletionsByName(output: string): string {
-  const [header = "", ...rows] = output.trim().split("\n");
-  return header.startsWith("DELETED") ? [header, ...rows.sort()].join("\n") : output;
 }
 
 function withListeners(code: string): string {

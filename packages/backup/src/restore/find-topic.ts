@@ -102,7 +102,7 @@ export function* findTopic(node: BackupNode, request: RestoreTopicRequest): Task
 }
 
 /** A listing without the latest point could lack a final point too. If the store has lost it, the others still count. */
-function* listThroughHead({ retryingBucket: bucket, head }: BackupNode): Task<PointName[]> {
+export function* listThroughHead({ retryingBucket: bucket, head }: BackupNode): Task<PointName[]> {
   for (let retries = 0; ; retries++) {
     const points = yield* listPoints(bucket);
     if ((points.at(-1)?.round ?? 0) >= (head?.round ?? 0) || retries === LISTING.retries) return points;

@@ -1,13 +1,14 @@
-/** Finds the schedule topic and the dead-letter topics that were deleted with a topic. */
+/** Finds the schedule topic, the dead-letter topics and the outcome topic that were deleted with a topic. */
 import { queueGroups, scheduleSource, storedTopics, topicNamed } from "@chronik/broker/internal";
-import { DEAD_LETTER_TOPIC, defaultDeadLetterTopic } from "@chronik/kafka-protocol/internal";
+import { DEAD_LETTER_TOPIC, defaultDeadLetterTopic, outcomeTopicOf } from "@chronik/kafka-protocol/internal";
 import type { Task } from "@chronik/wal/internal";
+import { timeText } from "../bucket/catalog.ts";
 import { BackupError, hasCode } from "../error.ts";
 import type { Companion, RestoreTopicRequest } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
 import { type FoundTopic, findTopic } from "./find-topic.ts";
-import { recreatedAdvice } from "./topic-advice.ts";
+import { findCopyToMerge } from "./queue-copies.ts";
 import type { StoredTopic } from "./topic-groups.ts";
 import { continues, isDeleted } from "./topic-lineage.ts";
 import { scheduleTopicOf } from "./topic-schedules.ts";
@@ -31,7 +32,12 @@ export function companionNames({ image, topic }: StoredTopic, name: string): Map
     if (own !== "" && own !== topic.name)
       names.set(own, own === usual ? defaultDeadLetterTopic(name) : `${own}.${name}`);
   }
+  if (queueGroups(image, topic).length > 0) names.set(outcomeTopicOf(topic.name), outcomeTopicOf(name));
   return name === topic.name ? new Map([...names.keys()].map((own) => [own, own])) : names;
+}
+
+export function mayMerge({ merges, dryRun, recordsOnly, topic, name }: RestoreTopicRequest): boolean {
+  return merges === true && dryRun && recordsOnly !== true && name === topic;
 }
 
 export function* findCompanions(node: BackupNode, request: RestoreTopicRequest, main: FoundTopic): Task<Companions> {
@@ -40,16 +46,26 @@ export function* findCompanions(node: BackupNode, request: RestoreTopicRequest, 
   for (const [topic, name] of companionNames(main, request.name)) {
     const found = yield* findDeleted(node, { ...request, topic, name }, main);
     const current = node.host.image();
+    const isForOutcomes = topic === outcomeTopicOf(main.topic.name);
     if (found instanceof BackupError) {
-      if (topicNamed(current, topic) === undefined) warnings.push(`topic ${topic} is not restored: ${found.message}`);
+      // Most queues have no outcome topic.
+      const isExpected = !isForOutcomes || topicNamed(main.image, topic) !== undefined;
+      if (isExpected && topicNamed(current, topic) === undefined)
+        warnings.push(`topic ${topic} is not restored: ${found.message}`);
       continue;
     }
+    // An application's own topic can have the name of the outcome topic.
+    if (found === null || (isForOutcomes && !found.topic.configs.get("cleanup.policy")?.includes("compact"))) continue;
     // Restoring a schedule topic a second time would deliver its jobs twice.
-    if (found === null || [topic, name].some((each) => continues(topicNamed(current, each), found.topic))) continue;
-    if (topicNamed(current, name) === undefined) companions.push({ topic, name, atMs: found.name.timeMs });
-    else {
+    if ([topic, name].some((each) => continues(topicNamed(current, each), found.topic))) continue;
+    const atMs = found.name.timeMs;
+    if (topicNamed(current, name) === undefined) companions.push({ topic, name, atMs });
+    else if (mayMerge(request)) {
+      const copy = yield* findCopyToMerge(node, found);
+      if (copy !== null) companions.push(copy);
+    } else {
       const state = `topic ${topic} was deleted too, and is not restored, because a new topic ${name} exists`;
-      warnings.push(`${state}; ${recreatedAdvice(found)}`);
+      warnings.push(`${state}; to read it, run chronik restore --topic ${topic} --at ${timeText(atMs)} --as <name>`);
     }
   }
   return { companions, warnings };

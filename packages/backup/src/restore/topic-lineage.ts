@@ -1,15 +1,10 @@
-/** Tells a topic that was restored from one that a client has re-created: it has the second half of its source's id. */
+/** Relates the topics of a restore point to the current ones. */
 import { type MetadataImage, type TopicImage, topicNamed } from "@chronik/broker/internal";
-
-const HALF = 16;
-
-export function restoredTopicId(randomId: string, source: TopicImage): string {
-  return randomId.slice(0, HALF) + source.topicId.slice(HALF);
-}
+import { haveSameLineage } from "@chronik/kafka-protocol/internal";
 
 /** Whether `topic` is `source`, or was restored from it. */
 export function continues(topic: TopicImage | undefined, source: Pick<TopicImage, "topicId">): boolean {
-  return topic?.topicId.slice(HALF) === source.topicId.slice(HALF);
+  return topic !== undefined && haveSameLineage(topic.topicId, source.topicId);
 }
 
 /** Whether a topic of a restore point has been deleted since. */

@@ -1,18 +1,18 @@
 /** Reads what the plan of a topic's restore needs from the store. */
 import { scheduleTarget, topicNamed } from "@chronik/broker/internal";
 import type { Task } from "@chronik/wal/internal";
-import { hasCode, rejected } from "../error.ts";
+import { rejected } from "../error.ts";
 import type { PlannedGroup, RestoreTopicRequest, TopicRestorePlan } from "../messages.ts";
 import type { BackupNode } from "../node.ts";
-import { attempt } from "../task-errors.ts";
 import { requireUnambiguousTopic } from "./ambiguity.ts";
+import { searchExistingQueue } from "./existing-queue.ts";
 import { type FoundTopic, findTopic } from "./find-topic.ts";
 import { type UsedOffsets, usedByName } from "./offset-gaps.ts";
-import { holdsJobs, nameInUse, recreatedAdvice, renamedQueueWarnings } from "./topic-advice.ts";
-import { findCompanions } from "./topic-companions.ts";
+import { holdsJobs, nameInUse, renamedQueueWarnings } from "./topic-advice.ts";
+import { type Companions, findCompanions, mayMerge } from "./topic-companions.ts";
 import { groupConfigCommands } from "./topic-group-configs.ts";
 import { readGroups } from "./topic-groups.ts";
-import { continues, isDeleted } from "./topic-lineage.ts";
+import { isDeleted } from "./topic-lineage.ts";
 
 const LISTED_GROUPS_MAX = 200;
 
@@ -24,11 +24,16 @@ export interface TopicSearch extends FoundTopic {
   readonly details?: Pick<TopicRestorePlan, "groupCount" | "groups" | "companions" | "warnings">;
 }
 
-/** Throws if a topic that is not being restored has the requested name. */
-export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Task<TopicSearch> {
+export type SearchResult = TopicSearch | Companions;
+
+/** Throws if a topic that is not being restored has the requested name, unless the client can merge into it. */
+export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Task<SearchResult> {
   const { host } = node;
   const existing = topicNamed(host.image(), request.name);
-  if (existing !== undefined && existing.restore === undefined) throw rejected(yield* explainNameInUse(node, request));
+  if (existing !== undefined && existing.restore === undefined) {
+    if (mayMerge(request)) return yield* searchExistingQueue(node, request);
+    throw rejected(nameInUse(host.image(), request));
+  }
   const found = yield* findTopic(node, request);
   yield* requireUnambiguousTopic(node, found, request.atMs);
   const used = yield* usedByName(node, request.name, found);
@@ -58,22 +63,4 @@ export function* searchTopic(node: BackupNode, request: RestoreTopicRequest): Ta
   }
   const details = { groupCount: groups.size, groups: listed.map((id) => groups.get(id)!), companions, warnings };
   return { ...found, withGroups, used, details };
-}
-
-/** For a queue that a client has re-created, this finds the deleted one. */
-function* explainNameInUse(node: BackupNode, request: RestoreTopicRequest): Task<string> {
-  const current = node.host.image();
-  const existing = topicNamed(current, request.name)!;
-  const general = nameInUse(current, request);
-  if (request.name !== request.topic || !holdsJobs(current, existing)) return general;
-  let found = yield* attempt(findTopic(node, { ...request, dryRun: true }));
-  if (!(found instanceof Error) && found.topic.topicId === existing.topicId && found.namesake !== undefined) {
-    found = yield* attempt(findTopic(node, { ...request, atMs: found.namesake.timeMs, dryRun: true }));
-  }
-  if (hasCode(found, "BACKUP_REJECTED")) return general;
-  if (found instanceof Error) throw found;
-  if (found.topic.topicId === existing.topicId) return general;
-  if (continues(existing, found.topic)) return `topic ${existing.name} exists, and has already been restored`;
-  const state = `topic ${existing.name} exists, because a client has re-created it, and it may have new jobs`;
-  return `${state}. The deleted topic is in the backup: ${recreatedAdvice(found)}`;
 }

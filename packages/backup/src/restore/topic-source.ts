@@ -14,7 +14,7 @@ import {
   type TopicImage,
   topicNamed,
 } from "@chronik/broker/internal";
-import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
+import { restoredTopicId, SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { Task } from "@chronik/wal/internal";
 import { isPublished, timeText } from "../bucket/catalog.ts";
 import type { Chain } from "../bucket/chain.ts";
@@ -30,9 +30,10 @@ import { chainsOf, defaultsOf, describeTopic, originalDefaults, sizeWarnings } f
 import type { Searches } from "./searches.ts";
 import { nameInUse } from "./topic-advice.ts";
 import { companionNames } from "./topic-companions.ts";
-import { restoredTopicId } from "./topic-lineage.ts";
 import { scheduleLink } from "./topic-schedules.ts";
-import { searchTopic, type TopicSearch } from "./topic-search.ts";
+import { type SearchResult, searchTopic, type TopicSearch } from "./topic-search.ts";
+
+const NO_PLAN = { timeMs: -1, gaps: [], partitions: 0, offsets: 0, dataBytes: 0 };
 
 /** The value of `TopicImage.restore`. */
 export interface TopicSource {
@@ -46,7 +47,7 @@ export interface TopicSource {
   readonly withGroups?: true;
   /** Whether the batches that a schedule topic has delivered keep their producers. */
   readonly keepsDeliveries?: true;
-  /** The names of its schedule and dead-letter topics. The topic stays closed while they are being restored. */
+  /** The names of its schedule, dead-letter and outcome topics. The topic stays closed while they are being restored. */
   readonly companions?: readonly string[];
   readonly plan: TopicRestorePlan;
 }
@@ -77,7 +78,7 @@ export function sourcesInUse(image: MetadataImage, directory: string): Set<strin
  */
 export function* beginTopicRestore(
   node: BackupNode,
-  searches: Searches<TopicSearch>,
+  searches: Searches<SearchResult>,
   request: RestoreTopicRequest,
   onPropose: (plan: TopicRestorePlan) => void,
 ): Task<TopicRestorePlan> {
@@ -86,6 +87,7 @@ export function* beginTopicRestore(
   yield* node.syncMetadata();
   const before = topicNamed(host.image(), name);
   const found = yield* searches.result(JSON.stringify(request), searchTopic(node, request));
+  if (!("topic" in found)) return { ...NO_PLAN, ...found, queueExists: true };
   const { name: pointName, point, image, topic, namesake, partial, committed, withGroups, details } = found;
   const existing = before ?? topicNamed(host.image(), name);
   const running = existing === undefined ? null : sourceOf(existing);
@@ -163,7 +165,7 @@ export function* beginTopicRestore(
   const command = {
     kind: "createTopic" as const,
     name,
-    topicId: restoredTopicId(host.ports.random.uuid(), topic),
+    topicId: restoredTopicId(host.ports.random.uuid(), topic.topicId),
     assignments: null,
     partitionCount: partitions,
     placementSeed: host.ports.random.below(2 ** 31),

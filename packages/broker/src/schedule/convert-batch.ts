@@ -15,7 +15,7 @@ import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
 import { type FramedBatch, type RejectedBatch, rejected } from "../partitions/index.ts";
 import { type DecisionContext, Decisions } from "./decisions.ts";
 import { InvalidRequest, parseRequest, type ScheduleRequest } from "./schedule-request.ts";
-import { encodeKey, encodeValue } from "./stored-records.ts";
+import { encodeKey, encodeValue, KEYS } from "./stored-records.ts";
 
 /** These limits bound how long one batch holds the event loop. A cron expression takes up to a millisecond. */
 const BATCH_BYTES_MAX = 16 * 1024 * 1024;
@@ -28,6 +28,8 @@ export interface ConvertContext extends DecisionContext {
   readonly bytesMax: number;
   /** Returns false if this many more cron expressions must wait for a later event loop turn. */
   readonly admitsCron: (count: number) => boolean;
+  /** Whether all nodes can read `KEYS.notFound`. */
+  readonly keepsCancellations: boolean;
 }
 
 export interface Conversion extends FramedBatch {
@@ -49,16 +51,27 @@ export function convertBatch(batch: FramedBatch, context: ConvertContext): Conve
       if (error instanceof InvalidRequest) return reject(errorCodes.INVALID_RECORD, error.message);
       throw error;
     }
-    const decision = decisions.decide(request, context.state.endOffset + index);
+    const offset = context.state.endOffset + index;
+    const decision = decisions.decide(request, offset);
     if (typeof decision === "string") return reject(errorCodes.POLICY_VIOLATION, decision);
     requests.push(request);
-    const { key, stored } = decision;
+    const { stored } = decision;
+    const missed = context.keepsCancellations && decision.key === KEYS.ignored(offset) ? canceledKeyOf(request) : null;
+    const key = missed === null ? decision.key : KEYS.notFound(offset, missed);
     converted.push({ timestamp: context.timestampMs, key: encodeKey(key), value: stored && encodeValue(stored) });
   }
   const { producerId, producerEpoch, baseSequence } = batch.header;
   const bytes = encodeBatch({ producerId, producerEpoch, baseSequence, records: converted });
   const [stored] = readBatches(bytes);
   return { kind: "framed", bytes, header: stored!.header, requests };
+}
+
+/** Returns the key of the job or schedule that a request cancels or removes, or null. */
+function canceledKeyOf(request: ScheduleRequest): string | null {
+  if (request.kind === "cancelRepeating") return KEYS.repeating(request.id);
+  const isRemoval = request.kind === "freeJobId" && request.ifVersion === null && request.afterMs === 0;
+  if (request.kind === "cancelJob" || isRemoval) return KEYS.job(request.id);
+  return request.kind === "freeDedupId" && request.jobId !== null ? KEYS.job(request.jobId) : null;
 }
 
 function decode({ bytes, header }: FramedBatch, context: ConvertContext): DecodedRecord[] | RejectedBatch {

@@ -4,7 +4,7 @@ import { DEDUP_OUTCOMES, formatDedupJobId, IGNORED_RECORD } from "@chronik/kafka
 import type { RecordReport } from "../partitions/index.ts";
 import type { DedupHolders } from "./dedup-holders.ts";
 import type { ScheduleRequest } from "./schedule-request.ts";
-import { decodeText, jobIdIn, KEYS, visitRecords } from "./stored-records.ts";
+import { canceledKeyIn, decodeText, jobIdIn, KEYS, visitRecords } from "./stored-records.ts";
 
 /** @param requests Those of the batch's records. */
 export function reportsIn(
@@ -20,7 +20,8 @@ export function reportsIn(
     const key = keys.get(offset);
     if (!request.reportsIgnored) return [];
     // Compaction keeps the tombstones of ignored records for delete.retention.ms.
-    if (request.kind !== "dedupJob") return key === KEYS.ignored(offset) ? { index, message: IGNORED_RECORD } : [];
+    const isIgnored = key !== undefined && (key === KEYS.ignored(offset) || canceledKeyIn(key) !== null);
+    if (request.kind !== "dedupJob") return isIgnored ? { index, message: IGNORED_RECORD } : [];
     return { index, message: key === undefined ? likelyOutcome(request, offset, holders) : outcomeOf(key, offset) };
   });
 }

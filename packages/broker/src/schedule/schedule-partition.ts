@@ -3,7 +3,7 @@ import { SCHEDULE_SOURCE } from "@chronik/kafka-protocol/internal";
 import type { TimerHandle } from "@chronik/wal";
 import { Scope } from "@chronik/wal/internal";
 import { ownTopicConfig, SCHEDULE_JOBS_MAX, TOPIC_CONFIGS } from "../config/index.ts";
-import { scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
+import { LEVELS, scheduleSource, type TopicImage, topicNamed } from "../metadata/index.ts";
 import {
   type ConvertedBatch,
   type FramedBatch,
@@ -161,6 +161,7 @@ export class SchedulePartition {
       bytesMax: Math.min(partition.config.maxMessageBytes, targetBytesMax),
       jobsMax: this.#jobsMax(),
       targetProblem: typeof target === "string" ? target : null,
+      keepsCancellations: this.#services.image().featureLevel >= LEVELS.safeDefaults,
       admitsCron: (count) => this.#admitsCron(count),
     });
     if (conversion.kind === "refused") return conversion;

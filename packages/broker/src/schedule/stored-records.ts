@@ -110,7 +110,14 @@ export const KEYS = {
   outbox: "outbox",
   /** A tombstone that takes the offset and sequence number of a record that had no effect, and names its cause. */
   ignored: (offset: number, holderId = ""): string => `ignored:${offset}${holderId && `:${holderId}`}`,
+  /** Like `ignored`, for a cancellation. If the key is in the backup of a deleted topic, its restore leaves that out. */
+  notFound: (offset: number, key: string): string => `ignored:${offset}:${key}`,
 } as const;
+
+/** Returns the key that a cancellation did not find, or null if the record is of another kind. */
+export function canceledKeyIn(key: string): string | null {
+  return /^ignored:\d+:((?:job|schedule):.*)$/s.exec(key)?.[1] ?? null;
+}
 
 export function decodeText(bytes: Uint8Array): string {
   return decoder.decode(bytes);

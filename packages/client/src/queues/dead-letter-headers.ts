@@ -17,7 +17,7 @@ const FAILURE_HEADERS: ReadonlySet<string> = new Set([
  * The headers that request scheduling. A job can have them if it was added before its topic had a schedule topic. They
  * are removed when it is sent back, because the topic would now reject it.
  */
-const REQUEST_HEADERS: ReadonlySet<string> = new Set([
+export const REQUEST_HEADERS: ReadonlySet<string> = new Set([
   QUEUE_HEADERS.idVersion,
   SCHEDULE_HEADERS.delayMs,
   SCHEDULE_HEADERS.deliverAt,

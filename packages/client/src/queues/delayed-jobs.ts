@@ -108,7 +108,7 @@ export function isUnnamedId(id: string): boolean {
   return UNNAMED_ID.test(id);
 }
 
-export function headersOf(job: StoredJob): RecordHeader[] {
+export function headersOf(job: Pick<StoredJob, "headers">): RecordHeader[] {
   return job.headers.map(({ name, value }) => ({
     key: Buffer.from(name).toString(),
     ...(!isUtf8(name) && { keyBytes: name }),

@@ -47,6 +47,4 @@ export function scheduleTopicOf(topic: string): string {
   return `${topic}.scheduled`;
 }
 
-export function outcomeTopicOf(topic: string): string {
-  return `${topic}.outcomes`;
-}
+export { outcomeTopicOf } from "@chronik/kafka-protocol/internal";

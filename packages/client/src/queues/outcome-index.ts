@@ -1,6 +1,7 @@
 /** Remembers where the outcomes of a queue are, so that each record of the outcome topic is scanned only once. */
 import { nodeClock } from "@chronik/common";
 import { errorCodes, metadata } from "@chronik/kafka-protocol";
+import { haveSameLineage } from "@chronik/kafka-protocol/internal";
 import type { Cluster } from "../cluster.ts";
 import { readConfigs } from "../configs/configs.ts";
 import { FreshRead } from "../fresh-read.ts";
@@ -211,7 +212,7 @@ export class OutcomeIndex {
         const { offset, timestamp: timeMs } = record;
         if (parsed?.group === null) {
           append(scan.claims, parsed.id, { partition, offset, timeMs, runId: parsed.runId });
-        } else if (parsed?.group === this.#queue.group && parsed.source.topicId === queueTopicId) {
+        } else if (parsed?.group === this.#queue.group && haveSameLineage(parsed.source.topicId, queueTopicId)) {
           const { id, state } = parsed.outcome;
           const { runId, partition: jobPartition, offset: jobOffset } = parsed.source;
           addOutcome(scan, { partition, offset, timeMs, runId, id, state, jobPartition, jobOffset });

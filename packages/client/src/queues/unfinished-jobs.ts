@@ -133,7 +133,7 @@ function stateOf({ state }: Range): "waiting" | "active" {
 }
 
 /** Derives the id as a worker does. */
-export function idOf({ topic, partition }: Source, { headers, offset }: DecodedRecord): string {
+export function idOf({ topic, partition }: TopicPartition, { headers, offset }: DecodedRecord): string {
   const originalId = textOf(headers, QUEUE_HEADERS.originalId);
   const isPosition = POSITION.test(originalId ?? "") && textOf(headers, QUEUE_HEADERS.customId) === null;
   const assignedId = isPosition

@@ -41,3 +41,7 @@ export function parseKeepIdTimes(text: string | null): KeepIdTimes | null {
 export function defaultDeadLetterTopic(topic: string): string {
   return `dlq.${topic}`;
 }
+
+export function outcomeTopicOf(topic: string): string {
+  return `${topic}.outcomes`;
+}

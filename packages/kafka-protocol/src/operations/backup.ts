@@ -70,7 +70,7 @@ export const createRestorePoint = defineOperation({
 export const restoreTopic = defineOperation({
   key: 20_004,
   name: "RestoreTopic",
-  versions: "0-1",
+  versions: "0-2",
   request: {
     /** Chosen by the client, so that it does not get the result of a search that another client began earlier. */
     id: string(),
@@ -85,6 +85,8 @@ export const restoreTopic = defineOperation({
     dryRun: bool(),
     /** Whether to leave out the groups and the companions. */
     recordsOnly: bool({ versions: "1+", ignorable: true }),
+    /** In a dry run, whether the client can merge a copy into a topic of a queue that was re-created. */
+    merges: bool({ versions: "2+", ignorable: true }),
   },
   response: {
     ...outcome,
@@ -113,8 +115,13 @@ export const restoreTopic = defineOperation({
         configs: array({ of: string() }),
       },
     }),
-    /** In a dry run, the deleted schedule and dead-letter topics, whose restores the client should start first. */
+    /**
+     * In a dry run, the other deleted topics of a queue, whose restores the client should start first. If the topic
+     * keeps its name, a companion with another name is a copy that the client should merge.
+     */
     companions: array({ versions: "1+", ignorable: true, of: { topic: string(), name: string(), atMs: int64() } }),
+    /** Whether the topic is a queue that exists. The plan then has only warnings and companions, which can include it. */
+    queueExists: bool({ versions: "2+", ignorable: true }),
   },
 });
 

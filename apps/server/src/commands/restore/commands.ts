@@ -27,7 +27,7 @@ export function addRestoreCommand(program: DocumentedCommand): void {
     .option("--read-only", "With --from: hold and reserve nothing in the backup, for a cluster that you will discard")
     .option("--topic <topic>", "Restore this topic into the running cluster")
     .option("--as <name>", "With --topic: give the restored topic this name")
-    .option("--records-only", "With --topic: leave out its groups, its schedule topic and its dead-letter topics")
+    .option("--records-only", "With --topic: leave out its groups, and the other topics of a queue")
     .option("--config <name=value>", "With --topic: override a topic setting (repeatable)", collecting(parsePair), []);
   addConfirmOptions(addPointOptions(command))
     .option("--json", "Print one JSON object")
@@ -39,7 +39,8 @@ export function addRestoreCommand(program: DocumentedCommand): void {
     )
     .detail(
       "With `--topic`, a running cluster restores the topic from its own backup, by default as it was last backed " +
-        "up. A deleted topic gets its groups' progress back, and a queue its schedule topic and dead-letter topics.",
+        "up. A deleted topic gets its groups' progress back, and a queue its delayed jobs, schedules, dead letters " +
+        "and outcomes. If a client has re-created the queue, they are added to the new one.",
     )
     .example("Restore a lost cluster", "chronik restore --from s3://backups/chronik --data /var/lib/chronik")
     .example(
@@ -47,6 +48,7 @@ export function addRestoreCommand(program: DocumentedCommand): void {
       "chronik restore --from file:///mnt/backup --at 2026-03-01T12:00Z --dry-run",
     )
     .example("Restore a deleted topic", "chronik restore --topic orders")
+    .example("Restore a deleted queue, even if a client has re-created it", "chronik restore --topic emails")
     .example(
       "Restore a topic as it was two hours ago, under another name",
       "chronik restore --topic orders --at 2h --as orders-earlier",

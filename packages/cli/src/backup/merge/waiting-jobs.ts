@@ -1,0 +1,69 @@
+/** Merges the jobs that were waiting or active in a deleted queue. */
+import {
+  findQueues,
+  holdingRecord,
+  idOfJob,
+  keyOf,
+  POSITION,
+  QUEUE_HEADERS,
+  REQUEST_HEADERS,
+  rangeFrom,
+  readRanges,
+  textOf,
+  trimPartitions,
+} from "@chronik/client";
+import type { DecodedRecord } from "@chronik/kafka-protocol";
+import { SCHEDULE_HEADERS } from "@chronik/kafka-protocol/internal";
+import { type Copy, type Merge, readTopic, withHeaders, withRestoredId, writerOf } from "./copies.ts";
+import { isJobSuperseded } from "./scheduled-jobs.ts";
+
+type Ranges = Awaited<ReturnType<typeof readRanges>>;
+
+/** Returns the number of jobs. */
+export async function mergeWaitingJobs(merge: Merge, copy: Copy): Promise<number> {
+  const { cluster, schedule } = merge;
+  const groups = (await findQueues(cluster)).filter(({ topic }) => topic === copy.topic).map(({ group }) => group);
+  const write = writerOf(cluster, copy.topic);
+  const writeScheduled = schedule && writerOf(cluster, schedule.topic);
+  const rangesByPartition = new Map<string, Ranges[]>();
+  let count = 0;
+  for await (const { records, nextOffset, ...key } of readTopic(cluster, copy.name)) {
+    const ranges =
+      rangesByPartition.get(keyOf(key)) ??
+      (await Promise.all(groups.map((group) => readRanges(cluster, { ...key, group }))));
+    rangesByPartition.set(keyOf(key), ranges);
+    const jobs: DecodedRecord[] = [];
+    const holders: DecodedRecord[] = [];
+    for (const record of records) {
+      const { offset, headers } = record;
+      const ownGroup = textOf(headers, QUEUE_HEADERS.group);
+      const waiting = groups.filter((group, at) => (ownGroup ?? group) === group && contains(ranges[at]!, offset));
+      const id = idOfJob({ ...key, topic: copy.topic }, record);
+      if (waiting.length === 0 || isJobSuperseded(merge, id)) continue;
+      count++;
+      const own = headers.filter(({ key: name }) => !REQUEST_HEADERS.has(name));
+      const job = { ...record, headers: withRestoredId(merge, withoutDedupId(merge, own), id) };
+      if (waiting.length < groups.length) {
+        for (const group of waiting)
+          jobs.push({ ...job, headers: withHeaders(job.headers, { [QUEUE_HEADERS.group]: group }) });
+      } else if (schedule && !POSITION.test(id) && textOf(headers, QUEUE_HEADERS.idVersion) !== null) {
+        // Only the schedule topic can take the job's id again.
+        holders.push({ ...job, ...holdingRecord(id, job) });
+      } else jobs.push(job);
+    }
+    await write(jobs);
+    await writeScheduled?.(holders);
+    // If the merge is interrupted, the next one continues here.
+    await trimPartitions(cluster, [{ ...key, offset: nextOffset }]);
+  }
+  return count;
+}
+
+function contains(ranges: Ranges, offset: number): boolean {
+  return (rangeFrom(ranges, offset)?.firstOffset ?? Number.POSITIVE_INFINITY) <= offset;
+}
+
+/** In a re-created schedule topic, the job does not hold its deduplication id, so its worker must not free that. */
+function withoutDedupId({ schedule }: Merge, headers: DecodedRecord["headers"]): DecodedRecord["headers"] {
+  return schedule === undefined ? headers : withHeaders(headers, { [SCHEDULE_HEADERS.dedupId]: null });
+}
