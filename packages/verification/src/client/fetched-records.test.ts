@@ -46,6 +46,19 @@ describe("FetchedRecords", () => {
     expect(reading(true)).toEqual({ values: "bcd", nextOffset: 7, reports: [] });
   });
 
+  it("reports an empty batch unless it is alone in the response", () => {
+    const reportsOf = (...batches: Uint8Array[]) => {
+      const reports: string[] = [];
+      const fetched = new FetchedRecords(false, (name) => reports.push(name));
+      const records = Buffer.concat(batches);
+      const response = { partitionIndex: 0, highWatermark: 9, lastStableOffset: 9, abortedTransactions: null, records };
+      fetched.checkEmptyBatches(response, fetched.decode(response, 0));
+      return reports;
+    };
+    const empty = encodeBatch({ baseOffset: 1, lastOffsetDelta: 0, records: [] });
+    expect([reportsOf(empty), reportsOf(batch(0, "a"), empty)]).toEqual([[], ["needless-empty-batch"]]);
+  });
+
   it("ends at the last stable offset for read_committed", () => {
     expect(reading(true, { lastStableOffset: 6 }).reports).toEqual(["read-above-last-stable-offset"]);
     expect(reading(false, { lastStableOffset: 6 }).reports).toEqual([]);

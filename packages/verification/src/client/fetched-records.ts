@@ -30,6 +30,8 @@ export interface Fetched {
   /** The next offset to fetch, and the leader epoch of the last batch. */
   readonly nextOffset: number;
   readonly lastEpoch: number;
+  readonly batchCount: number;
+  readonly emptyBatchCount: number;
 }
 
 /** Decodes fetched records like Kafka's consumer, and reports data that a broker must never send. */
@@ -54,6 +56,8 @@ export class FetchedRecords {
     }
     let nextOffset = fromOffset;
     let lastEpoch = -1;
+    let batchCount = 0;
+    let emptyBatchCount = 0;
     try {
       for (const { header, position } of readBatches(bytes ?? new Uint8Array(0))) {
         const end = header.baseOffset + header.lastOffsetDelta + 1;
@@ -71,12 +75,21 @@ export class FetchedRecords {
         }
         nextOffset = Math.max(nextOffset, end);
         lastEpoch = header.partitionLeaderEpoch;
+        batchCount++;
+        if (header.recordsCount === 0) emptyBatchCount++;
       }
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
       this.#report("corrupt-batch", `-${partitionIndex} from ${fromOffset}: ${error.message}`);
     }
-    return { records, nextOffset, lastEpoch };
+    return { records, nextOffset, lastEpoch, batchCount, emptyBatchCount };
+  }
+
+  /** Reports an empty batch that is not alone in a Fetch response. No client needs it, and kafka-go can panic on it. */
+  checkEmptyBatches(response: FetchPartitionData, { nextOffset, batchCount, emptyBatchCount }: Fetched): void {
+    if (emptyBatchCount === 0 || batchCount === 1) return;
+    const detail = `-${response.partitionIndex}: ${emptyBatchCount} of ${batchCount} batches before ${nextOffset}`;
+    this.#report("needless-empty-batch", detail);
   }
 
   #check(response: FetchPartitionData, batch: BatchLocation): void {

@@ -200,6 +200,7 @@ export class Fetcher {
     if (reply.divergingEpoch.endOffset >= 0) return this.#truncated(position, reply.divergingEpoch);
     const from = position.offset!;
     const fetched = this.#records.decode(reply, from);
+    this.#records.checkEmptyBatches(reply, fetched);
     if (fetched.nextOffset === from) {
       // The unreadable bytes have been reported. An immediate retry would return the same bytes.
       if ((reply.records?.length ?? 0) > 0) this.#backOff(position);

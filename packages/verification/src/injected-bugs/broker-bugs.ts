@@ -75,7 +75,7 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
   {
     name: "a new leader has no producer state (KAFKA-14920)",
     package: "broker",
-    find: "    if (taken && !this.#producersStale) this.#noteProducers(payload);",
+    find: "      this.#noteBatch(header, batches, position);",
     replace: "",
   },
   {
@@ -305,6 +305,12 @@ export const BROKER_BUGS: readonly InjectedBug[] = [
     replace:
       "const rest = bytes.subarray(position + header.sizeBytes);\n" +
       "if (header.recordsCount > 0) return rest.length > 0 ? rest : bytes.subarray(position);",
+  },
+  {
+    name: "a consumer receives the empty batches that compaction has left",
+    package: "broker",
+    find: "    replica.expectPlaceholdersBelow(this.#endOffset);",
+    replace: "",
   },
   {
     name: "a metadata snapshot forgets the allocated producer ids",

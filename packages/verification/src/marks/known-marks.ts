@@ -38,6 +38,7 @@ export const KNOWN_MARKS: readonly string[] = [
   "a failed log is replaced",
   "a fenced node requests to be unfenced",
   "a fetch is out of range",
+  "a fetch omits a placeholder",
   "a fetch reads from the disk",
   "a fetch reads from the remote tier",
   "a fetch that waited is satisfied",

@@ -76,6 +76,7 @@ class GroupCompaction {
     this.#endOffset = segments.at(-1)!.endOffset;
     this.#segments = segments;
     this.#offset = baseOffset;
+    replica.expectPlaceholdersBelow(this.#endOffset);
     this.#replacement = replica.log.replaceable.begin({ baseOffset, endOffset: this.#endOffset });
   }
 

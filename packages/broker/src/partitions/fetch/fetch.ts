@@ -21,6 +21,7 @@ const SESSION_PARTITIONS_MAX = 400_000;
  *   Errors and fetches of older records do not wait.
  * - Returns at least one batch if there is one, even above the limits, and always the whole batch that contains the
  *   offset.
+ * - Omits the placeholders of a log, unless the consumer needs one to advance (`consumer-batches.ts`).
  * - An offset is out of range only beyond the log end. One between the high watermark and the log end has not been
  *   confirmed by a new leader yet, and the consumer must wait rather than reset.
  * - Every offset is out of range for a consumer whose last fetched epoch precedes all epochs of the log: it read from a

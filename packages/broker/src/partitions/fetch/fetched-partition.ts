@@ -8,6 +8,7 @@ import type { Partition } from "../replica/partition.ts";
 import { abortedAmong, readForConsumer } from "../replica/read/consumer-read.ts";
 import { ONLY_EMPTY, type RemoteBatches, type RemoteFetch } from "../replica/read/remote-tier.ts";
 import type { AbortedTransaction } from "../replica/transactions/log-transactions.ts";
+import { withoutPlaceholders } from "./consumer-batches.ts";
 import { epochEnd } from "./epoch-end.ts";
 
 type TopicRequest = ElementOf<RequestOf<typeof fetch>["topics"]>;
@@ -26,6 +27,8 @@ export interface ReadAllowance {
 
 /** Parameters that apply to all partitions of a fetch. */
 export interface FetchRules extends RemoteFetch {
+  /** Null for a share fetch, which keeps a log's placeholders, because it names the offsets to deliver. */
+  readonly fetchVersion: number | null;
   readonly isolationLevel: number;
   /** Number of bytes that the client waits for. */
   readonly minBytes: number;
@@ -62,6 +65,7 @@ export class FetchedPartition implements PartitionResponse {
   #remote: RemoteBatches | null = null;
   /** Exclusive limit of what the client may read. */
   #endOffset = 0;
+  #fetchVersion: number | null = null;
   /** Bytes available to the client; `Infinity` if waiting cannot increase what it gets. */
   availableBytes = 0;
 
@@ -94,6 +98,7 @@ export class FetchedPartition implements PartitionResponse {
   update(found: PartitionLookup, rules: FetchRules): void {
     this.availableBytes = 0;
     this.#remote = null;
+    this.#fetchVersion = rules.fetchVersion;
     if ("error" in found) {
       this.rejectedImage = found.image;
       return this.#fail(found.error);
@@ -180,14 +185,21 @@ export class FetchedPartition implements PartitionResponse {
     if (partition === null || this.availableBytes === 0 || (bytesMax <= 0 && !isFirst)) return 0;
     try {
       const range = this.#rangeOf(allowance);
-      const records =
+      const stored =
         remote === null
           ? readForConsumer(partition.replica, loaded === null ? range : { ...range, loaded })
           : remote.read(range.bytesMax, range.endOffset);
-      if (records === null) {
+      if (stored === null) {
         this.availableBytes = 0;
         return 0;
       }
+      const { fetchOffset } = wanted;
+      const apiVersion = this.#fetchVersion;
+      const mayHavePlaceholders = remote !== null || fetchOffset < partition.replica.placeholdersEndOffset;
+      const records =
+        mayHavePlaceholders && apiVersion !== null
+          ? withoutPlaceholders(stored, { fetchOffset, apiVersion, owner: allowance.owner })
+          : stored;
       // The log returns at least one batch, but only the first partition may exceed the limits.
       if (records.byteLength > bytesMax && !isFirst) return 0;
       if (this.abortedTransactions !== null) this.abortedTransactions = abortedAmong(remote ?? partition, records);

@@ -59,6 +59,7 @@ export abstract class PendingFetch implements FetchResults {
     const minBytes = Math.min(request.minBytes, this.#budget.responseBytesMax);
     const consumer = context.connection ?? node;
     this.#rules = {
+      fetchVersion: context.apiVersion,
       isolationLevel: request.isolationLevel,
       minBytes,
       consumer,

@@ -113,6 +113,7 @@ export class PendingShareFetch {
     const { services } = this.#node;
     const { request, context, session } = this.#received;
     const rules = {
+      fetchVersion: null,
       minBytes: Math.min(request.minBytes, this.#budget.responseBytesMax),
       consumer: session,
       bytesMax: this.#budget.responseBytesMax,

@@ -1,9 +1,11 @@
 import {
   BATCH_HEADER_BYTES,
+  type BatchHeader,
   decodeRecords,
   encodeBatch,
   encodeEndTxnMarker,
   hasDeleteHorizon,
+  isControlBatch,
   NO_PRODUCER_ID,
   readBatchHeader,
   verifyBatchCrc,
@@ -53,10 +55,12 @@ export interface EmptyRange {
   readonly hadTombstones?: boolean;
 }
 
-/**
- * Encodes an empty batch that covers the range, because logs have no gaps (ADR 17). Clients skip it, since Kafka's
- * compaction also produces such batches.
- */
+/** Whether a batch only covers offsets: it is empty, or a marker of no producer. */
+export function isPlaceholder({ recordsCount, attributes, producerId }: BatchHeader): boolean {
+  return recordsCount === 0 || (producerId === NO_PRODUCER_ID && isControlBatch(attributes));
+}
+
+/** Encodes an empty batch that covers the range, because logs have no gaps (ADR 17). */
 export function emptyBatch({ baseOffset, lastOffset, leaderEpoch, hadTombstones }: EmptyRange): Uint8Array {
   const lastOffsetDelta = lastOffset - baseOffset;
   const trace = hadTombstones === true && { deleteHorizonMs: TOMBSTONES_REMOVED_MS };
@@ -66,10 +70,18 @@ export function emptyBatch({ baseOffset, lastOffset, leaderEpoch, hadTombstones 
 /**
  * Encodes a marker of no producer that covers the range. Unlike an empty batch, it lets KafkaJS advance if it is the
  * last batch of a log.
+ *
+ * @param recordOffset The offset of the marker's record.
  */
-export function neutralMarker({ baseOffset, lastOffset, leaderEpoch }: EmptyRange, timestamp: number): Uint8Array {
+export function neutralMarker(
+  range: EmptyRange,
+  timestamp: number,
+  recordOffset: number = range.lastOffset,
+): Uint8Array {
+  const { baseOffset, lastOffset, leaderEpoch } = range;
   const marker = { producerId: NO_PRODUCER_ID, producerEpoch: -1, coordinatorEpoch: 0, timestamp };
   const [record] = decodeRecords(encodeEndTxnMarker({ ...marker, result: "commit" }));
-  const records = [{ ...record!, offsetDelta: lastOffset - baseOffset }];
-  return encodeBatch({ baseOffset, partitionLeaderEpoch: leaderEpoch, control: true, records });
+  const records = [{ ...record!, offsetDelta: recordOffset - baseOffset }];
+  const lastOffsetDelta = lastOffset - baseOffset;
+  return encodeBatch({ baseOffset, lastOffsetDelta, partitionLeaderEpoch: leaderEpoch, control: true, records });
 }

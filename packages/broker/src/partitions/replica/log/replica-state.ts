@@ -22,6 +22,7 @@ import { keepDroppedRecords } from "../recovery/dropped-records.ts";
 import type { AbortedTransaction } from "../transactions/log-transactions.ts";
 import type { TransactionEnd } from "../transactions/transaction-end.ts";
 import { type Verification, Verifications } from "../transactions/verifications.ts";
+import { isPlaceholder } from "./batch-framing.ts";
 import { CompactedPart } from "./compacted-part.ts";
 import { hasRemovedTombstones, requireAllTombstones } from "./removed-tombstones.ts";
 import { scanBatches } from "./scan-batches.ts";
@@ -92,6 +93,7 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   #leader: NodeId | null = null;
   /** Whether some records came from another leader, or from the disk, which may be an old copy. */
   #hasEarlierRecords = false;
+  #placeholdersEndOffset: number;
 
   /**
    * @param admit Called with the size of replicated batches before they are appended. Throws to reject them.
@@ -102,6 +104,8 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#lastAppendMs = runningMs();
     this.log = log;
     this.#admit = admit;
+    // Nothing records whether the stored batches include placeholders.
+    this.#placeholdersEndOffset = log.logEndOffset;
     log.keepState(this);
   }
 
@@ -138,6 +142,16 @@ export class ReplicaState implements ReplicaLog, DerivedState {
   /** The running time at which all records below the log end offset had arrived. */
   get lastAppendMs(): number {
     return this.#lastAppendMs;
+  }
+
+  /** The log has no placeholder from this offset on, so a fetch there does not have to look for any. */
+  get placeholdersEndOffset(): number {
+    return this.#placeholdersEndOffset;
+  }
+
+  /** Must be called before a batch below the offset is replaced with a placeholder. */
+  expectPlaceholdersBelow(endOffset: number): void {
+    this.#placeholdersEndOffset = Math.max(this.#placeholdersEndOffset, endOffset);
   }
 
   get producerCount(): number {
@@ -325,7 +339,9 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     this.#lastAppendMs = this.#runningMs();
     // A rejected batch must not be recorded, or a retry to this node as leader would look like a duplicate.
     const taken = this.log.logEndOffset > logEndOffset;
-    if (taken && !this.#producersStale) this.#noteProducers(payload);
+    if (!taken) return;
+    if (this.#producersStale) this.expectPlaceholdersBelow(this.log.logEndOffset);
+    else this.#noteAppended(payload);
   }
 
   #keepDroppedRecords(batches: Uint8Array): void {
@@ -452,8 +468,11 @@ export class ReplicaState implements ReplicaLog, DerivedState {
     for (const producerId of withoutBatch) transactions.forgetOpen(producerId);
   }
 
-  #noteProducers(batches: Uint8Array): void {
-    for (const { header, position } of readBatches(batches)) this.#noteBatch(header, batches, position);
+  #noteAppended(batches: Uint8Array): void {
+    for (const { header, position } of readBatches(batches)) {
+      if (isPlaceholder(header)) this.expectPlaceholdersBelow(header.baseOffset + header.lastOffsetDelta + 1);
+      this.#noteBatch(header, batches, position);
+    }
   }
 
   #noteBatch(header: BatchHeader, bytes: Uint8Array, position: number): void {
