@@ -43,6 +43,12 @@ jobs:
         if: matrix.lane == 'clients'
         with:
           python-version-file: .python-version
+      - uses: actions/setup-go@v5
+        if: matrix.lane == 'clients'
+        with:
+          go-version-file: tools/compat/clients/go-consumers/go.mod
+          # The script runs as root, whose caches the action does not save.
+          cache: false
       # Installs GCC in the next step, and MinIO, rclone, Helm and actionlint in the script.
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.lane == 'release' || matrix.lane == 'storage'

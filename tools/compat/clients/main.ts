@@ -4,6 +4,7 @@
 import { exitWithUsageError, inTempDir, parseFlags } from "../../command.ts";
 import { startChronikCluster } from "../../servers/chronik.ts";
 import { Checks } from "./checks.ts";
+import { checkCompactedTopics } from "./compacted-topics.ts";
 import { checkConnect } from "./connect.ts";
 import { checkFranzGo } from "./franz-go.ts";
 import { checkKafkaTools } from "./kafka-tools.ts";
@@ -33,6 +34,7 @@ const CLIENTS: Clients<LocalTarget> = {
   "confluent-kafka": checkConfluentKafka,
   "kafka-python": checkKafkaPython,
   "franz-go": checkFranzGo,
+  "compacted-topics": checkCompactedTopics,
   java: checkKafkaTools,
   ...SHARE_CLIENTS,
   "protocol-migration": checkProtocolMigration,
@@ -106,12 +108,13 @@ async function checkNewCluster(directory: string, signal: AbortSignal): Promise<
 
 /**
  * Each node has its own rack, for follower fetching. Short heartbeats speed up rebalances, and short locks speed up
- * redelivery in share groups.
+ * redelivery in share groups. Compaction runs every second.
  */
 function settings(nodeId: number): string[] {
   return [
     `broker.rack=rack-${nodeId}`,
     "replica.selector.class=RackAwareReplicaSelector",
+    "log.cleaner.backoff.ms=1000",
     "group.consumer.heartbeat.interval.ms=1000",
     "group.share.heartbeat.interval.ms=1000",
     "group.share.min.heartbeat.interval.ms=1000",
