@@ -103,6 +103,8 @@ export type {
   ClusterEventListener,
   LogFields,
   Logger,
+  LogLevel,
+  LogLevelControl,
   ProduceTrace,
   ProduceTracer,
   TracedBatch,

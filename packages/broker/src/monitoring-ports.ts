@@ -43,6 +43,17 @@ export interface Logger {
   error(message: string, fields?: LogFields): void;
 }
 
+/** The severity of a log message. */
+export type LogLevel = "debug" | "info" | "warn" | "error";
+
+/** Access to the minimum level of the messages that a {@link Logger} writes. */
+export interface LogLevelControl {
+  /** Returns the current level. */
+  get(): LogLevel;
+  /** Changes the level for all later messages. */
+  set(level: LogLevel): void;
+}
+
 /** The structured fields of a log message, by name. */
 export type LogFields = Readonly<Record<string, unknown>>;
 

@@ -9,7 +9,7 @@ import type {
 import type { RecordsSummary } from "@chronik/kafka-protocol/internal";
 import type { NodeId, RaftNetwork } from "@chronik/raft-core";
 import type { Buffers, Disk, ReplicationNetwork, TimerHandle, VerifyingReader } from "@chronik/wal";
-import type { ClusterEventListener, Logger, ProduceTracer } from "./monitoring-ports.ts";
+import type { ClusterEventListener, Logger, LogLevelControl, ProduceTracer } from "./monitoring-ports.ts";
 
 export type * from "./monitoring-ports.ts";
 
@@ -599,6 +599,8 @@ export interface BrokerPorts {
    */
   readonly gzip: (bytes: Uint8Array) => Uint8Array;
   readonly logger: Logger;
+  /** Lets clients read and change the level of {@link logger}. Default: they cannot. */
+  readonly logLevel?: LogLevelControl | undefined;
   /**
    * Subscribes to failed assertions anywhere in the process, and returns a function that unsubscribes. Without it, a
    * failed assertion is only thrown, and the owner must end the node when an exception is uncaught.

@@ -329,6 +329,12 @@ async function checkChanges({ check, command, directory: workDir }: KafkaTools):
       /log\.retention\.ms=86400000/,
     );
   });
+  await check("kafka-configs --alter of a broker's log level", async (run) => {
+    const logger = ["--entity-type", "broker-loggers", "--entity-name", "2"];
+    await run(command(CONFIGS, "--alter", ...logger, "--add-config", "root=DEBUG"));
+    matches("the level", (await run(command(CONFIGS, "--describe", ...logger))).stdout, /root=DEBUG/);
+    await run(command(CONFIGS, "--alter", ...logger, "--add-config", "root=INFO"));
+  });
   await check("kafka-configs --alter of a group", async (run) => {
     const group = ["--entity-type", "groups", "--entity-name", GROUP];
     await run(command(CONFIGS, "--alter", ...group, "--add-config", "consumer.session.timeout.ms=50000"));

@@ -8,6 +8,23 @@ function textLogger(level: "debug" | "info" | "warn" | "error" = "debug") {
   return { lines, logger: createLogger({ format: "text", level, sink }) };
 }
 
+it("applies a new level at once, and logs the change at any level", () => {
+  const { lines, logger } = textLogger("error");
+  const { debug, level } = logger;
+  debug("before");
+  level.set("debug");
+  debug("during");
+  level.set("warn");
+  level.set("warn");
+  debug("after");
+  expect(level.get()).toBe("warn");
+  expect(lines.map((line) => line.split(/ +/).slice(2).join(" "))).toEqual([
+    "INFO the log level was changed from=error to=debug\n",
+    "DEBUG during\n",
+    "INFO the log level was changed from=debug to=warn\n",
+  ]);
+});
+
 describe("the text format", () => {
   it("writes one line per event, starting with time and level", () => {
     const now = vi.spyOn(nodeClock, "nowMs").mockReturnValue(0);

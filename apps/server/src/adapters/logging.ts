@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import { inspect } from "node:util";
-import type { LogFields, Logger } from "@chronik/broker";
+import type { LogFields, Logger, LogLevelControl } from "@chronik/broker";
 import { escapeLine, escapeLines, LOG_LEVELS, type LogLevel, type LogSink, nodeClock } from "@chronik/common";
 
 /** `text` is human-readable. `json` writes one object per line, using pino. */
@@ -9,13 +9,29 @@ export type LogFormat = (typeof LOG_FORMATS)[number];
 
 type Write = (level: LogLevel, message: string, fields: LogFields) => void;
 
-export function createLogger(options: { format: LogFormat; level: LogLevel; sink: LogSink }): Logger {
+/** A logger whose level can change. Worker threads send it all their messages, so the level applies to them too. */
+export interface AdjustableLogger extends Logger {
+  readonly level: LogLevelControl;
+}
+
+export function createLogger(options: { format: LogFormat; level: LogLevel; sink: LogSink }): AdjustableLogger {
   const write = (options.format === "json" ? jsonWriter : textWriter)(options.sink);
+  let severityMin = LOG_LEVELS.indexOf(options.level);
   const method = (level: LogLevel): Logger[LogLevel] => {
-    if (LOG_LEVELS.indexOf(level) < LOG_LEVELS.indexOf(options.level)) return () => {};
-    return (message, fields = {}) => write(level, message, fields);
+    const severity = LOG_LEVELS.indexOf(level);
+    return (message, fields) => {
+      if (severity >= severityMin) write(level, message, fields ?? {});
+    };
   };
-  return { debug: method("debug"), info: method("info"), warn: method("warn"), error: method("error") };
+  const level: LogLevelControl = {
+    get: () => LOG_LEVELS[severityMin]!,
+    set(to) {
+      // Written at every level, so that a reader of the log can tell why messages are missing.
+      if (to !== level.get()) write("info", "the log level was changed", { from: level.get(), to });
+      severityMin = LOG_LEVELS.indexOf(to);
+    },
+  };
+  return { debug: method("debug"), info: method("info"), warn: method("warn"), error: method("error"), level };
 }
 
 /** Writes one JSON object per line, with `level` as a name and `time` in milliseconds. */

@@ -1,14 +1,13 @@
 /** The output and the exit of the commands that run nodes. A slow reader must never block them. */
-import type { Logger } from "@chronik/broker";
 import { DescriptorSink, escapeLine, nonBlocking, ServerError } from "@chronik/common";
-import { createLogger } from "../adapters/logging.ts";
+import { type AdjustableLogger, createLogger } from "../adapters/logging.ts";
 import type { CommonFlags } from "./flags.ts";
 
 /** How long an exiting process waits for its final output to be read. */
 export const EXIT_FLUSH_MS_MAX = 1000;
 
 /** Creates the logger that the flags describe. It reports lines that were dropped because of a slow reader. */
-export function loggerFor({ logFormat: format, logLevel: level }: CommonFlags, sink: DescriptorSink): Logger {
+export function loggerFor({ logFormat: format, logLevel: level }: CommonFlags, sink: DescriptorSink): AdjustableLogger {
   const logger = createLogger({ format, level, sink });
   sink.onLeftOut = (leftOut) =>
     logger.warn("log lines were dropped because the output was not read in time", { leftOut });

@@ -2,7 +2,13 @@ import type { RequestListener } from "node:http";
 import { gzipSync } from "node:zlib";
 import { Backup, BorrowingReader } from "@chronik/backup";
 import { Stores } from "@chronik/backup/node";
-import { BrokerNode, type BrokerNodeInit, type ForgottenError, type Logger } from "@chronik/broker";
+import {
+  BrokerNode,
+  type BrokerNodeInit,
+  type ForgottenError,
+  type Logger,
+  type LogLevelControl,
+} from "@chronik/broker";
 import { mirrorSubsystem } from "@chronik/broker/internal";
 import { nodeHashing } from "@chronik/broker/node";
 import { type Address, formatAddress } from "@chronik/common";
@@ -45,6 +51,8 @@ import { isOnlyNode, namesPeers, withControllerAddress } from "./stored-peers.ts
 export interface ChronikNodeOptions {
   readonly config: NodeConfig;
   readonly logger: Logger;
+  /** Default: clients cannot read or change the level of the logger. */
+  readonly logLevel?: LogLevelControl;
   /** Default: a plain `BrokerNode`. */
   readonly createBroker?: ((init: BrokerNodeInit) => BrokerNode) | undefined;
   /** Called on a fatal error. The node must exit immediately. */
@@ -249,7 +257,7 @@ export class Assembly {
     { directory, config, listeners, raftPort: { port: raftPort }, buffers, networkThreads }: Opened,
     onForgotten: (error: ForgottenError) => void,
   ): Promise<{ broker: BrokerNode; network: TcpPeerNetwork }> {
-    const { logger, createBroker = (init) => new BrokerNode(init), onFatal } = this.#options;
+    const { logger, logLevel, createBroker = (init) => new BrokerNode(init), onFatal } = this.#options;
     const { clock, timers, random, storage, privateNetwork } = this.machine;
     const { clusterId, directoryId, earlierDirectoryIds = [] } = directory;
     const { peering } = config.broker;
@@ -285,7 +293,7 @@ export class Assembly {
     const settings = { listenerSettings: listeners.settings, subjects: this.#registry, ...this.#observers.ports };
     const io = { disk, network, buffers, ...threads };
     const broker = createBroker({
-      ports: { clock, timers, random, ...LIBRARIES, ...io, logger, onViolation, ...settings },
+      ports: { clock, timers, random, ...LIBRARIES, ...io, logger, logLevel, onViolation, ...settings },
       options: {
         ...config.broker,
         ...memory.caches,

@@ -69,6 +69,7 @@ describe("completion suggests", () => {
     expect(await wordsFor("groups reset team:billing --topic ")).toEqual(NAMES.topics);
     expect(await wordsFor("member promote ")).toEqual(NAMES.nodes);
     expect(await wordsFor("configs describe --broker ")).toEqual(NAMES.nodes);
+    expect(await wordsFor("configs describe --broker-logger ")).toEqual(NAMES.nodes);
     expect(await wordsFor("acls create --topic ")).toEqual(NAMES.topics);
   });
 

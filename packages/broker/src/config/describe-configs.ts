@@ -39,6 +39,7 @@ export const CONFIG_SOURCE = {
   dynamicDefaultBroker: 3,
   staticBroker: 4,
   default: 5,
+  dynamicBrokerLogger: 6,
   dynamicClientMetrics: 7,
   dynamicGroup: 8,
 } as const;
@@ -173,6 +174,13 @@ export function describeMachine(machine: number): DescribedConfig {
   const doc = "The id of the first node on this node's machine. It is derived from chronik.nodes and cannot be set.";
   const synonyms = [{ name, value: String(machine), source: CONFIG_SOURCE.default }];
   return described(name, { type: "int", doc }, { synonyms, readOnly: true });
+}
+
+/** Describes a logger, whose value is its level. */
+export function describeLogger(name: string, level: string): DescribedConfig {
+  const doc = "The minimum level of the messages that this node logs. A change lasts until the node restarts.";
+  const synonyms = [{ name, value: level, source: CONFIG_SOURCE.dynamicBrokerLogger }];
+  return described(name, { type: "string", doc }, { synonyms, readOnly: false });
 }
 
 /** Describes where the built-in schema registry listens, so that a client can find it. */

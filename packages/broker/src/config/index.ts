@@ -31,6 +31,7 @@ export {
   describeDefaultConfigs,
   describeDefaultProtection,
   describeGroupConfigs,
+  describeLogger,
   describeMachine,
   describeNodeConfigs,
   describeSchemaRegistry,

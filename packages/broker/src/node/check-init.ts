@@ -39,6 +39,7 @@ const PORTS: Checks<BrokerPorts> = {
   compactionThread: omissible(withMethods("run")),
   gzip: checkFunction,
   logger: withMethods("debug", "info", "warn", "error"),
+  logLevel: omissible(withMethods("get", "set")),
   onViolation: omissible(checkFunction),
   onEvent: omissible(checkFunction),
   hashing: omissible(withMethods("hmac", "hash")),

@@ -106,6 +106,7 @@ function liveConfigsFor(
   if (target instanceof Option || command.parent?.name() !== "configs") return null;
   const given = new Set(Array.from(options.keys(), ({ long }) => long));
   if (given.has("--group")) return settingNames(GROUP_CONFIGS, target.name());
+  if (given.has("--broker-logger")) return settingNames({ root: { doc: "The log level" } }, target.name());
   return settingNames(given.has("--topic") ? TOPIC_CONFIGS : NODE_CONFIGS, target.name());
 }
 

@@ -15,6 +15,7 @@ export function addConfigCommands(program: DocumentedCommand): void {
     .option("--all", "Include settings that have their default value")
     .example("Show the settings of a topic that are not at their default", "chronik configs describe --topic orders")
     .example("Show a broker's retention settings", "chronik configs describe --broker 2 retention")
+    .example("Show a broker's log level", "chronik configs describe --broker-logger 2")
     .action(lazyAction("describeConfigsCommand"));
   addResourceOptions(clientCommand(configs, "set", { isDestructive: false }))
     .description("Change settings without a restart")
@@ -23,6 +24,7 @@ export function addConfigCommands(program: DocumentedCommand): void {
     .option("--dry-run", "Validate the change, without applying it")
     .example("Change the default retention on all brokers", "chronik configs set --cluster log.retention.ms=86400000")
     .example("Change a setting on one broker", "chronik configs set --broker 2 log.cleaner.backoff.ms=60000")
+    .example("Make a broker log debug messages", "chronik configs set --broker-logger 2 root=DEBUG")
     .example("Change a topic's setting", "chronik configs set --topic orders cleanup.policy=compact,delete")
     .example(
       "Make a new share group start at the first record",
@@ -42,6 +44,7 @@ export function addConfigCommands(program: DocumentedCommand): void {
 function addResourceOptions(command: DocumentedCommand): DocumentedCommand {
   return command
     .option("--broker <node>", "The broker with this node id", parseNumber)
+    .option("--broker-logger <node>", "The log level of this broker, until it restarts", parseNumber)
     .option("--cluster", "The defaults of all brokers")
     .option("-t, --topic <topic>", "This topic", parseName)
     .option("-g, --group <group>", "This group", parseName)

@@ -19,6 +19,7 @@ import { type CommandFlags, withAdminCluster } from "../with-cluster.ts";
 
 export interface ConfigFlags extends CommandFlags, ConfirmFlags {
   readonly broker?: number;
+  readonly brokerLogger?: number;
   readonly cluster?: true;
   readonly topic?: string;
   readonly group?: string;
@@ -92,7 +93,7 @@ async function withResource(
   const resource = resourceOf(flags);
   return withAdminCluster(flags, async (cluster) => {
     if (resource.type === "topic") await findPartitions(cluster, resource.name);
-    if (resource.type === "broker") {
+    if ("id" in resource) {
       const brokers = [...(await cluster.brokers())].sort((a, b) => a - b);
       const message = `broker ${resource.id} is down or does not exist; the live brokers are ${brokers.join(", ")}`;
       if (!brokers.includes(resource.id)) throw new ClientError("NOT_NOW", message);
@@ -101,14 +102,17 @@ async function withResource(
   });
 }
 
-function resourceOf({ broker, cluster, topic, group }: ConfigFlags): ConfigResource {
+function resourceOf({ broker, brokerLogger, cluster, topic, group }: ConfigFlags): ConfigResource {
   const given: ConfigResource[] = [];
   if (broker !== undefined) given.push({ type: "broker", id: broker });
+  if (brokerLogger !== undefined) given.push({ type: "brokerLogger", id: brokerLogger });
   if (cluster) given.push({ type: "cluster" });
   if (topic !== undefined) given.push({ type: "topic", name: topic });
   if (group !== undefined) given.push({ type: "group", name: group });
   if (given.length === 1) return given[0]!;
-  throw new UsageError("specify exactly one of --broker <node>, --cluster, --topic <topic> and --group <group>");
+  throw new UsageError(
+    "specify exactly one of --broker <node>, --broker-logger <node>, --cluster, --topic <topic> and --group <group>",
+  );
 }
 
 async function readSettings(cluster: Cluster, resource: ConfigResource): Promise<Setting[]> {

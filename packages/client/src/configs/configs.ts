@@ -3,10 +3,13 @@ import type { Cluster, Destination } from "../cluster.ts";
 import { awaitPropagation } from "../propagation.ts";
 import { unknownTopic } from "../topics/partitions.ts";
 
-/** The owner of a configuration. `cluster` holds the dynamic defaults of all brokers. */
+/**
+ * The owner of a configuration. `cluster` holds the dynamic defaults of all brokers, and `brokerLogger` the log levels
+ * of one broker.
+ */
 export type ConfigResource =
   | { readonly type: "topic" | "group"; readonly name: string }
-  | { readonly type: "broker"; readonly id: number }
+  | { readonly type: "broker" | "brokerLogger"; readonly id: number }
   | { readonly type: "cluster" };
 
 /** Where a value is set: dynamically on a type of resource, in the node's startup configuration, or nowhere. */
@@ -30,12 +33,13 @@ export interface ConfigChange {
   readonly operation?: "append" | "subtract" | undefined;
 }
 
-const RESOURCE_TYPES = { topic: 2, broker: 4, cluster: 4, group: 32 } as const;
+const RESOURCE_TYPES = { topic: 2, broker: 4, cluster: 4, brokerLogger: 8, group: 32 } as const;
 const SOURCES: Readonly<Record<number, ConfigSource>> = {
   1: "topic",
   2: "broker",
   3: "cluster",
   4: "static",
+  6: "brokerLogger",
   8: "group",
 };
 const OPERATIONS = { set: 0, delete: 1, append: 2, subtract: 3 } as const;
@@ -44,7 +48,8 @@ const HOLD = "feature.level.hold";
 /** Returns the name of a resource for messages, such as "topic orders". */
 export function configResourceName(resource: ConfigResource): string {
   if (resource.type === "cluster") return "the cluster";
-  return resource.type === "broker" ? `broker ${resource.id}` : `${resource.type} ${resource.name}`;
+  if (resource.type === "brokerLogger") return `the logger of broker ${resource.id}`;
+  return "id" in resource ? `broker ${resource.id}` : `${resource.type} ${resource.name}`;
 }
 
 /** Reads all settings of a resource, sorted by name. For the cluster, brokers report only the dynamic defaults. */
@@ -102,6 +107,8 @@ export function awaitConfigs(
   resource: ConfigResource,
   changes: readonly ConfigChange[],
 ): Promise<void> {
+  // A broker changes its log level before it responds.
+  if (resource.type === "brokerLogger") return Promise.resolve();
   return awaitPropagation(cluster, async (broker) => {
     if (resource.type === "broker" && resource.id !== broker) return true;
     const overrides = (await readConfigs(cluster, resource, broker)).filter(({ source }) => source === resource.type);
@@ -118,11 +125,11 @@ export function awaitConfigs(
 
 /** Only a broker itself knows and validates its configuration. */
 function destinationOf(resource: ConfigResource): Destination {
-  return resource.type === "broker" ? resource.id : "any";
+  return "id" in resource ? resource.id : "any";
 }
 
 function encode(resource: ConfigResource): { readonly resourceType: number; readonly resourceName: string } {
   const resourceType = RESOURCE_TYPES[resource.type];
   if (resource.type === "cluster") return { resourceType, resourceName: "" };
-  return { resourceType, resourceName: resource.type === "broker" ? String(resource.id) : resource.name };
+  return { resourceType, resourceName: "id" in resource ? String(resource.id) : resource.name };
 }

@@ -63,7 +63,7 @@ export async function start(flags: StartFlags): Promise<void> {
   };
   const onPeers = (clusterId: string, peers: readonly number[]) => guard.record(clusterId, peers);
   const controls = config.testControls && controlled(config, () => node.schemaRegistry);
-  const node: ChronikNode = new ChronikNode({ config, logger, onFatal, onPeers, ...controls });
+  const node: ChronikNode = new ChronikNode({ config, logger, logLevel: logger.level, onFatal, onPeers, ...controls });
   exitOnBugs(logger, exit);
   // Node.js writes its own warnings to standard error. A closed pipe there must not crash the node.
   process.stderr.on("error", () => {});

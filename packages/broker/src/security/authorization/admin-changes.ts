@@ -40,6 +40,13 @@ interface ItemResult {
 }
 
 const UNCLEAN_ELECTION = 1;
+const RESOURCE_NAMES: Readonly<Record<number, string>> = {
+  [CONFIG_RESOURCE.topic]: "topic",
+  [CONFIG_RESOURCE.broker]: "node",
+  [CONFIG_RESOURCE.brokerLogger]: "logger of node",
+  [CONFIG_RESOURCE.clientMetrics]: "client metrics subscription",
+  [CONFIG_RESOURCE.group]: "group",
+};
 
 const entry = <Api extends AnyApi>(api: Api, describe: Describe<Api>) => [api.key, describe as Describe] as const;
 
@@ -165,9 +172,7 @@ function describeConfigs(
       // Node configurations can be passwords, even under a mistyped name.
       const isShown = (name: string) => !isNode || Object.hasOwn(THROTTLED_RATE_CONFIGS, name);
       const settings = configs.map((config) => describeSetting(config, isShown(config.name))).join(" ");
-      const other = resourceType === CONFIG_RESOURCE.clientMetrics ? "client metrics subscription" : "topic";
-      const kind = resourceType === CONFIG_RESOURCE.group ? "group" : other;
-      return `${isNode ? "node" : kind} ${resourceName || "(default)"}: ${settings}`;
+      return `${RESOURCE_NAMES[resourceType]} ${resourceName || "(default)"}: ${settings}`;
     });
 }
 

@@ -107,7 +107,7 @@ describe("IncrementalAlterConfigs", () => {
       ],
     ],
     ["no topic", errorCodes.INVALID_REQUEST, [["segment.ms", SET, "1"]], ""],
-    ["another kind of resource", errorCodes.INVALID_REQUEST, [["a", SET, "1"]], "1", 8],
+    ["another kind of resource", errorCodes.INVALID_REQUEST, [["a", SET, "1"]], "1", 64],
   ])("rejects %s", (_, errorCode, changes, name, type) => {
     const [response] = alter([resource(changes, name, type)]);
     expect(response).toMatchObject({ errorCode, errorMessage: expect.stringMatching(/.+/) });

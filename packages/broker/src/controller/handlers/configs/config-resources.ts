@@ -18,6 +18,7 @@ import { checkRemoteStorage } from "../tiering-rule.ts";
 import { alterClientMetrics } from "./alter-client-metrics.ts";
 import { alterGroup } from "./alter-group.ts";
 import { alterNode, replacesDefaults } from "./alter-node.ts";
+import { alterLoggers } from "./broker-logger.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
 
 const SYNC_RETRY_MS = 1000;
@@ -51,6 +52,7 @@ export function alterResources(
     if (problem !== null) return respond({ error: errorCodes.INVALID_REQUEST, message: problem });
     const options = { validateOnly, propose };
     if (resourceType === CONFIG_RESOURCE.broker) alterNode(services, resource, options, respond);
+    else if (resourceType === CONFIG_RESOURCE.brokerLogger) respond(alterLoggers(services, resource, validateOnly));
     else if (resourceType === CONFIG_RESOURCE.group) alterGroup(services, resource, options, respond);
     else if (resourceType === CONFIG_RESOURCE.clientMetrics) alterClientMetrics(services, resource, options, respond);
     else alterTopic(services, resource, options, respond);
@@ -84,7 +86,7 @@ function requestProblem(resource: ResourceChanges, namedAgain: ReadonlySet<strin
   if (twice !== undefined) return `the request names ${twice} more than once`;
   const unset = changes.find(({ operation, value }) => operation !== "delete" && value === null);
   if (unset !== undefined) return `${unset.name} has no value`;
-  if (resourceType === CONFIG_RESOURCE.broker) return null;
+  if (resourceType === CONFIG_RESOURCE.broker || resourceType === CONFIG_RESOURCE.brokerLogger) return null;
   if (resourceType === CONFIG_RESOURCE.group) return resourceName === "" ? EMPTY_GROUP_ID : null;
   if (resourceType === CONFIG_RESOURCE.clientMetrics) return resourceName === "" ? EMPTY_SUBSCRIPTION : null;
   if (resourceType !== CONFIG_RESOURCE.topic) return `resources of type ${resourceType} have no configuration`;

@@ -24,6 +24,7 @@ import {
 import type { Services } from "../../../requests/index.ts";
 import { describeInChunks, type ElementOf, type Handler, handler, once } from "../../../requests/index.ts";
 import { otherNode } from "./alter-node.ts";
+import { describeLoggers } from "./broker-logger.ts";
 import { EMPTY_GROUP_ID, EMPTY_SUBSCRIPTION, missingTopic } from "./config-resources.ts";
 
 type Request = RequestOf<typeof describeConfigs>;
@@ -38,7 +39,8 @@ const PER_TURN = 5;
  *
  * Behavior: returns the configuration of a topic, of this node, or of a group or a client metrics subscription, which
  * do not have to exist. An empty broker name returns the dynamic cluster-wide defaults. As in Kafka, a request for
- * another node gets INVALID_REQUEST, because only that node knows its configuration. Other resource types have none.
+ * another node gets INVALID_REQUEST, because only that node knows its configuration. A broker logger resource returns
+ * this node's log level. Other resource types have no configuration.
  *
  * Version notes: v1 adds synonyms; v3 adds types and documentation.
  */
@@ -110,6 +112,7 @@ function lookUp(services: Services, resource: Resource): DescribedConfig[] | Com
     if (resourceName === "") return describeDefaultConfigs(dynamic);
     return otherNode(nodeId, resourceName);
   }
+  if (resourceType === CONFIG_RESOURCE.brokerLogger) return describeLoggers(services, resourceName);
   if (resourceType === CONFIG_RESOURCE.group) {
     if (resourceName === "") return { error: errorCodes.INVALID_REQUEST, message: EMPTY_GROUP_ID };
     const overrides = services.image().groupConfigs.get(resourceName)?.configs ?? new Map();

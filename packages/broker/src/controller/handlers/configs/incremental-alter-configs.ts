@@ -14,7 +14,8 @@ type Resource = RequestOf<typeof incrementalAlterConfigs>["resources"][number];
  * and the partitions that it leads have applied it. An invalid result gets INVALID_CONFIG. `validateOnly` applies the
  * command to the current image and discards the result. A broker resource changes this node (KIP-226), or all nodes if
  * its name is empty; another node, a static setting or an invalid value gets INVALID_REQUEST. A group resource applies
- * to each member from its next heartbeat; an unknown name or an invalid value gets INVALID_CONFIG.
+ * to each member from its next heartbeat; an unknown name or an invalid value gets INVALID_CONFIG. A broker logger
+ * resource changes this node's log level (`broker-logger.ts`).
  *
  * Version notes: v1 is flexible.
  */

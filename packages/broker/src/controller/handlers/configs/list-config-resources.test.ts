@@ -23,11 +23,12 @@ it("ListConfigResources lists the resources by type", () => {
       response.configResources.map(({ resourceType, resourceName }) => [resourceType, resourceName])
     );
   };
-  const [topic, node] = [
+  const [topic, node, logger] = [
     [2, "t"],
     [4, "1"],
+    [8, "1"],
   ];
-  expect(send([])).toEqual([topic, node]);
+  expect(send([])).toEqual([topic, node, logger]);
   expect(send([4, 4, 16])).toEqual([node]);
   expect(send([2, 3])).toBe(errorCodes.UNSUPPORTED_VERSION);
   expect(send([], 0)).toEqual([]);

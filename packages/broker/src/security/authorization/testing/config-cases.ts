@@ -6,10 +6,11 @@ const resources = [
   { resourceType: 4, resourceName: "1" },
   { resourceType: 32, resourceName: "hidden" },
   { resourceType: 16, resourceName: "subscription" },
+  { resourceType: 8, resourceName: "1" },
 ];
 const resourceErrors = resources.map((resource, index) => ({
   ...resource,
-  errorCode: [NO_TOPIC, NO_CLUSTER, NO_GROUP, NO_CLUSTER][index]!,
+  errorCode: [NO_TOPIC, NO_CLUSTER, NO_GROUP, NO_CLUSTER, NO_CLUSTER][index]!,
 }));
 const withoutConfigs = (operation: string) =>
   ["cluster", "topic secret", "group hidden"].map((on) => `${operation} ${on}`);
