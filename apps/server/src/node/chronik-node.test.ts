@@ -4,6 +4,7 @@ import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { BrokerNode, Endpoint, Logger } from "@chronik/broker";
+import { apiVersions } from "@chronik/kafka-protocol";
 import { clusterKey, secureSockets, TcpPeerNetwork } from "@chronik/transport-tcp";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { probeAddress } from "../adapters/held-port.ts";
@@ -111,6 +112,15 @@ it("logs seven startup steps and then serves clients", async () => {
   ]);
   expect(broker.calls).toEqual(["recover", "startRaft", "whenLeaderKnown", "register"]);
   expect(await greeting(endpoint!.port)).toBe("hello");
+});
+
+it("does not start if it cannot compile the protocol's codecs", async () => {
+  vi.spyOn(apiVersions.request, "encode").mockImplementationOnce(() => {
+    throw new EvalError("Code generation from strings disallowed for this context");
+  });
+  const { node, lines } = build();
+  await expect(node.start()).rejects.toThrow(/cannot respond to requests: .* remove --disallow-code-generation/);
+  expect(lines.filter((line) => line.startsWith("startup"))).toEqual([]);
 });
 
 it("advertises the assigned ports", async () => {

@@ -3,6 +3,7 @@ import { ForgottenError } from "@chronik/broker";
 import { formatAddress } from "@chronik/common";
 import { adminUrlOf } from "./admin-url.ts";
 import type { Assembly, Opened } from "./assembly.ts";
+import { checkCodecs } from "./check-codecs.ts";
 import { waitForLeader } from "./leader-wait.ts";
 import { listenForPeers, unreachablePeers } from "./peer-network.ts";
 import type { NodePorts } from "./ready-message.ts";
@@ -11,6 +12,8 @@ import { logStartupWarnings, warnOfTooManyPartitions } from "./startup-warnings.
 
 /** Resolves with the node's ports once it serves clients, or with null if it was stopped first. */
 export async function startUp(node: Assembly): Promise<NodePorts | null> {
+  checkCodecs();
+
   // 1. Lock the data directory and reserve the ports, so that a conflict is reported before any work is done.
   let opened = await node.open();
   const { isNew, path, nodeId, clusterId } = opened.directory;
