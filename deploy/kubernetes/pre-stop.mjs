@@ -1,12 +1,15 @@
 // The preStop hook. Keeps a node running while the quorum or a partition depends on it.
 //
 // Kubernetes deletes the pod with the highest number at the start of an upgrade, even if another pod is down. A
-// deletion cannot be undone, so the pod has a grace period of days, and this hook waits for the other pod to return.
+// deletion cannot be undone, so the pod has a grace period of hours, and this hook waits for the other pod to return.
 //
 // It waits that long only while it has evidence that waiting helps: the node reports that the cluster depends on it
 // because another node is missing, and the Service has a pod that is not being deleted. It gives up once it has had no
 // evidence for --wait-min seconds. That ends the wait if the whole cluster is shut down or this node is the faulty one,
 // and outlasts a short failure of DNS or an election.
+//
+// It also gives up shortly before the grace period ends, because Kubernetes would then kill the node two seconds after
+// SIGTERM, in the middle of its shutdown.
 //
 // Kubernetes does not probe a terminating pod, so the hook kills a frozen node. That needs shareProcessNamespace,
 // because process 1 cannot be killed from inside its container.
@@ -39,6 +42,10 @@ const { values: flags } = parseArgs({
 const { env } = process;
 const STOPPING = "stopping";
 const SHUTDOWN_SECONDS_MAX = 300;
+/** A variable instead of a flag, which an older hook would reject when a rollback replaces it in a running pod. */
+const GRACE_SECONDS = Number(env.TERMINATION_GRACE_PERIOD_SECONDS ?? Number.POSITIVE_INFINITY);
+/** Leaves time for one more request to the node, and for its shutdown. */
+const WAIT_SECONDS_MAX = Math.max(GRACE_SECONDS - SHUTDOWN_SECONDS_MAX, GRACE_SECONDS / 4);
 const PEER_TIMEOUT_MS = 5000;
 /** The responses of /can-stop which mean that another node is down, lagging or about to stop. */
 const DEPENDED_ON = /would not form a majority|too few other replicas|no controller would remain/;
@@ -125,6 +132,10 @@ async function waitToStop() {
       // The node has not opened its admin port yet, or has closed it, so nothing depends on it.
       if (error.code === "ECONNREFUSED") return "stop";
       reason = `/can-stop failed: ${error.message}`;
+    }
+    if (process.uptime() >= WAIT_SECONDS_MAX) {
+      report(`stopping the node, because the pod's grace period of ${GRACE_SECONDS} s is about to end (${reason})`);
+      return "stop";
     }
     const doubt = await findDoubt(reason);
     if (doubt === null) {

@@ -24,7 +24,8 @@ spec:
         app.kubernetes.io/name: chronik
     spec:
       # Kubernetes upgrades a pod even if another one is down. The preStop hook then keeps it running for this long.
-      terminationGracePeriodSeconds: 604800
+      # Change TERMINATION_GRACE_PERIOD_SECONDS below with it.
+      terminationGracePeriodSeconds: 21600
       # Lets the hook kill a frozen node.
       shareProcessNamespace: true
       enableServiceLinks: false
@@ -65,6 +66,8 @@ spec:
             - name: pre-stop
               containerPort: 9293
           env:
+            - name: TERMINATION_GRACE_PERIOD_SECONDS
+              value: "21600"
             - name: POD_NAME
               valueFrom:
                 fieldRef:

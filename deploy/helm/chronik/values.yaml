@@ -165,8 +165,9 @@ topologySpreadConstraints: []
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
-# Limits how long a deleted pod waits while the cluster depends on it, because another pod is down.
-terminationGracePeriodSeconds: 604800
+# Limits how long a deleted pod waits while the cluster depends on it, because another pod is down. Keep it well
+# below the terminationGracePeriod of a Karpenter NodePool, or Karpenter deletes pods without regard to the budget below.
+terminationGracePeriodSeconds: 21600
 podDisruptionBudget:
   enabled: true
 

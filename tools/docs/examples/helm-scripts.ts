@@ -109,8 +109,13 @@ export async function checkPreStopHook(chart: string, directory: string): Promis
     peerVerdict = "yes";
     assert.match(await corrupt, /stopping the node, because each pod reports no missing node/);
 
-    // A needed node waits until that pod is deleted too.
+    // A needed node stops before the grace period ends.
     reason = NEEDED;
+    env.TERMINATION_GRACE_PERIOD_SECONDS = "4";
+    assert.match(await hook("--service=127.0.0.2"), /stopping the node, because the pod's grace period of 4 s/);
+    delete env.TERMINATION_GRACE_PERIOD_SECONDS;
+
+    // Otherwise it waits until that pod is deleted too.
     const waiting = hook("--service=127.0.0.2");
     for (let count = 0; count < 3; count++) await nextRequest(waiting);
     await once(peer.listen(Number(port), "127.0.0.2"), "listening");

@@ -1,5 +1,20 @@
-import { expect, it } from "vitest";
+import os, { tmpdir } from "node:os";
+import { expect, it, vi } from "vitest";
+import { loadConfig } from "./load.ts";
 import { addressesOf } from "./own-address.ts";
+
+it("names the remedy if a sandbox hides the machine's addresses from a joining node", () => {
+  vi.spyOn(os, "networkInterfaces").mockImplementation(() => {
+    throw new Error("uv_interface_addresses returned Unknown system error 97");
+  });
+  const overrides = [
+    "cluster.id=orders",
+    "listeners=PLAINTEXT://:9092,CONTROLLER://:9192",
+    "controller.quorum.bootstrap.servers=host1.test:9192",
+  ];
+  const sources = { file: undefined, environment: {}, overrides, flags: [], workingDir: tmpdir() };
+  expect(() => loadConfig(sources)).toThrow(/error 97.*add AF_NETLINK to RestrictAddressFamilies/);
+});
 
 it("finds the addresses of a name in a hosts file", () => {
   const hosts =

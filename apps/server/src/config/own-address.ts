@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { hostname, networkInterfaces } from "node:os";
-import { type Address, isLoopback, isWildcard } from "@chronik/common";
+import os from "node:os";
+import { type Address, isLoopback, isWildcard, ServerError } from "@chronik/common";
 import type { ListenerAddresses } from "./listener-addresses.ts";
 
 /**
@@ -16,9 +16,22 @@ export function isOwnAddress({ host, port }: Address, { raft, raftAdvertised }: 
 }
 
 function isThisMachine(name: string): boolean {
-  if (isLoopback(name) || name === hostname().toLowerCase()) return true;
-  const own = Object.values(networkInterfaces()).flatMap((each) => each?.map(({ address }) => address) ?? []);
+  if (isLoopback(name) || name === os.hostname().toLowerCase()) return true;
+  const own = interfaceAddresses();
   return [name, ...addressesOf(name, hostsFile())].some((address) => isLoopback(address) || own.includes(address));
+}
+
+/** @throws ServerError. Without the addresses, a node could take itself for another one and wait to join it forever. */
+function interfaceAddresses(): string[] {
+  try {
+    return Object.values(os.networkInterfaces()).flatMap((each) => each?.map(({ address }) => address) ?? []);
+  } catch (cause) {
+    const message =
+      "controller.quorum.bootstrap.servers: cannot list this machine's addresses to find this node among the servers " +
+      `(${(cause as Error).message}). Under systemd, add AF_NETLINK to RestrictAddressFamilies; otherwise give the ` +
+      "controller listener a host in listeners";
+    throw new ServerError("INVALID_CONFIGURATION", message, { cause });
+  }
 }
 
 /** Looks up a name in the text of a hosts file. Kubernetes writes a pod's fully qualified name there. */

@@ -128,3 +128,15 @@ it("the manifests and the chart have the same preStop hook", () => {
   );
   expect(manifests).toBe(chart);
 });
+
+it("the systemd unit lets a joining node list the machine's addresses", () => {
+  expect(readFileSync(join(DEPLOY, "chronik.service"), "utf8")).toMatch(/^RestrictAddressFamilies=.*\bAF_NETLINK\b/m);
+});
+
+it("the pods have a grace period of less than a day, which the preStop hook knows", () => {
+  const read = (file: string) => parse(readFileSync(join(DEPLOY, file), "utf8"));
+  const seconds = read("kubernetes/statefulset.yaml").spec.template.spec.terminationGracePeriodSeconds;
+  expect(seconds).toBeLessThan(86_400);
+  expect(read("helm/chronik/values.yaml").terminationGracePeriodSeconds).toBe(seconds);
+  expect(new StatefulSet("/nowhere", 0).variables(0).TERMINATION_GRACE_PERIOD_SECONDS).toBe(String(seconds));
+});

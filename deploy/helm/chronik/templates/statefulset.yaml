@@ -40,7 +40,8 @@ spec:
       {{- end }}
     spec:
       # Kubernetes upgrades a pod even if another one is down. The preStop hook then keeps it running for this long.
-      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 604800 | int64 }}
+      {{- $gracePeriod := .Values.terminationGracePeriodSeconds | default 21600 | int64 }}
+      terminationGracePeriodSeconds: {{ $gracePeriod }}
       # Lets the hook kill a frozen node.
       shareProcessNamespace: true
       {{- with (include "chronik.account" . | fromJson).name }}
@@ -80,6 +81,8 @@ spec:
               containerPort: 9094
             {{- end }}
           env:
+            - name: TERMINATION_GRACE_PERIOD_SECONDS
+              value: {{ $gracePeriod | quote }}
             {{- include "chronik.environment" . | nindent 12 }}
           # Recovering a large data directory can take minutes, and the first nodes wait for the others.
           startupProbe:
