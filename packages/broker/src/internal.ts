@@ -8,6 +8,7 @@ export type {
   GroupProgress,
   TierReader,
 } from "./backup/ports.ts";
+export { batchSizeProblem } from "./config/batch-size-limit.ts";
 export { AWAIT_REPLICAS, EXPECTED_SIZE } from "./config/cluster-size-config.ts";
 export { type ConfigDefinition, splitList } from "./config/config-definition.ts";
 export { type DescribedConfig, describeNodeConfigs } from "./config/describe-configs.ts";

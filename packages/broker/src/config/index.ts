@@ -5,6 +5,7 @@ export { ALLOW_ANONYMOUS } from "./access-configs.ts";
 export { STANDARD_AUTHORIZER } from "./acl-configs.ts";
 export { AGREED_CONFIGS, UNCLEAN_ELECTIONS } from "./agreed-configs.ts";
 export { type AssignorName, DEFAULT_ASSIGNORS } from "./assignors-config.ts";
+export { BATCH_BYTES_MAX, batchSizeProblem } from "./batch-size-limit.ts";
 export type {
   AclOptions,
   BootstrapPolicy,

@@ -141,8 +141,8 @@ export const TOPIC_SETTINGS = {
       default: 1_048_588,
       min: 0,
       doc:
-        "The largest record batch that the topic accepts, in bytes, after compression and including headers. A " +
-        "batch is also limited by socket.request.max.bytes and to 256 MiB.",
+        "The largest record batch that the topic accepts, in bytes, after compression and including headers. It " +
+        "cannot be raised above socket.request.max.bytes or 256 MiB.",
     }),
     nodeName: "message.max.bytes",
     member: "messageBytesMax",

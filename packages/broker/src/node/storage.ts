@@ -11,6 +11,7 @@ import {
 import { hasJournalFile, JOURNAL_END_FILE, listLogDirectories, listLogs, setAside } from "@chronik/wal/internal";
 import { type DurableRaftLog, RaftLogError } from "@chronik/wal/raft";
 import type { BrokerOptions } from "../config/index.ts";
+import { BATCH_BYTES_MAX } from "../config/index.ts";
 import { hasForgotten, NodeMemory, openRaftLog } from "../controller/index.ts";
 import { ForgottenError } from "../errors.ts";
 import { lastStoredImage } from "../metadata/index.ts";
@@ -167,8 +168,6 @@ function requireJournal(disk: Disk, dataDir: string, { memory, raftLog }: Pick<S
 }
 
 const MIB = 1024 * 1024;
-/** Maximum size of a batch in the journal, including framing. */
-const BATCH_BYTES_MAX = 256 * MIB;
 const JOURNAL_FILE_BYTES_MIN = 64 * MIB;
 /** Total size of the preallocated files. */
 const JOURNAL_READY_BYTES = 512 * MIB;

@@ -7,6 +7,8 @@ import { RESOURCE_TYPES } from "./configs.ts";
 /** The source of a value that is set on a topic. */
 const TOPIC_SOURCE = 1;
 const MESSAGE_BYTES = "max.message.bytes";
+/** The default of `socket.request.max.bytes`. An imported topic may allow more, but a new one would be rejected. */
+const MESSAGE_BYTES_MAX = 100 * 1024 * 1024;
 const MIN_ISR = "min.insync.replicas";
 
 type Configs = DescribeConfigsResponse["results"][number]["configs"];
@@ -66,9 +68,11 @@ async function readSettings(cluster: Cluster, topic: string, mayBeMissing: boole
  * Returns the topic's overrides that exceed the cluster's default. The synonyms list the override, then the default.
  */
 function raisedAmong(configs: Configs): InheritedSettings["configs"] {
-  return configs.flatMap(({ name, synonyms: [own, inherited] }) =>
-    own?.source === TOPIC_SOURCE && Number(own.value) > Number(inherited?.value) ? { name, value: own.value! } : [],
-  );
+  return configs.flatMap(({ name, synonyms: [own, inherited] }) => {
+    if (own?.source !== TOPIC_SOURCE) return [];
+    const value = Math.min(Number(own.value), name === MESSAGE_BYTES ? MESSAGE_BYTES_MAX : Infinity);
+    return value > Number(inherited?.value) ? { name, value: String(value) } : [];
+  });
 }
 
 function warnOfHiddenReplicas(topic: string): void {

@@ -23,6 +23,7 @@ import {
   type ProposeInTime,
   proposerFor,
 } from "../../requests/index.ts";
+import { checkBatchSize } from "./batch-size-rule.ts";
 import { overMutationQuota } from "./mutation-quota.ts";
 import { costOfPartitions, whyTooManyPartitions } from "./partition-limits.ts";
 import type { CreationServices } from "./services.ts";
@@ -103,6 +104,8 @@ function createOne(
   const configs = new Map(command.configs.map((each) => [each.name, each.value]));
   const untierable = isValid ? checkRemoteStorage(services, configs) : null;
   if (untierable !== null) return done(rejected(name, untierable));
+  const oversized = checkBatchSize(services, "max.message.bytes", command.configs);
+  if (oversized !== null) return done(rejected(name, oversized));
   const exceeded = overMutationQuota(services, options.context, command, partitions);
   if (exceeded !== null) return done(rejected(name, exceeded));
   if (options.validateOnly) {

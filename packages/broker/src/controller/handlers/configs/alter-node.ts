@@ -32,6 +32,7 @@ import {
 } from "../../../metadata/index.ts";
 import type { ProposeInTime, Services } from "../../../requests/index.ts";
 import { dryRun } from "../../../requests/index.ts";
+import { checkBatchSize } from "../batch-size-rule.ts";
 import type { ResourceChanges } from "./resource-changes.ts";
 
 const SUCCESS: CommandResult = { error: errorCodes.NONE, message: null };
@@ -149,7 +150,8 @@ function validate(services: Services, command: AlterNodeConfigs): CommandResult 
     const parsed = dynamicNodeConfig(name)!.definition.parse(value);
     if (!parsed.ok) return { error: errorCodes.INVALID_REQUEST, message: `${name}=${value} ${parsed.problem}` };
   }
-  return null;
+  const values = command.changes.filter(({ name }) => set.includes(name));
+  return checkBatchSize(services, "message.max.bytes", values, services.image().nodeConfigs.get(command.nodeId));
 }
 
 /**

@@ -14,6 +14,7 @@ import {
 } from "../../../metadata/index.ts";
 import type { Services } from "../../../requests/index.ts";
 import { dryRun, mapThrottled, type ProposeInTime, proposerFor } from "../../../requests/index.ts";
+import { checkBatchSize } from "../batch-size-rule.ts";
 import { checkRemoteStorage } from "../tiering-rule.ts";
 import { alterClientMetrics } from "./alter-client-metrics.ts";
 import { alterGroup } from "./alter-group.ts";
@@ -125,6 +126,9 @@ function alterTopic(
     const copied = mirroredConfigNames(keepsOwnRecords(topic));
     if (copied.some((name) => after.get(name) !== topic.configs.get(name))) return done(mirrorViolation(topic.name));
   }
+  const set = command.changes.filter(({ operation }) => operation !== "delete");
+  const oversized = checkBatchSize(services, "max.message.bytes", set, topic.configs);
+  if (oversized !== null) return done(oversized);
   if (isTiered(topic.configs) || changes.some(({ name }) => name === REMOTE_STORAGE)) {
     const { image: outcome, result } = dryRun(services, command);
     const untierable = checkRemoteStorage(
