@@ -465,3 +465,9 @@ it("warns about an ignored value that clients could notice", () => {
 it("passes offsets.retention.check.interval.ms to the broker", () => {
   expect(overridden("offsets.retention.check.interval.ms=1000").broker.offsetsRetentionCheckIntervalMs).toBe(1000);
 });
+
+it("starts with a message.max.bytes from Kafka that it cannot honor, and names the limit", () => {
+  const overrides = ["message.max.bytes=200000000"];
+  const { warnings } = loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: tmpdir() });
+  expect(warnings).toEqual([expect.stringContaining("=200000000 exceeds socket.request.max.bytes=104857600")]);
+});

@@ -1,12 +1,11 @@
-import { tmpdir } from "node:os";
-import { afterEach, describe, expect, it, vi } from "vitest";
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import os, { tmpdir } from "node:os";
+import { describe, expect, it, vi } from "vitest";
 import { memoryWarning } from "../node/memory-warning.ts";
 import { loadConfig } from "./load.ts";
 import { MIB, memoryShares } from "./memory-shares.ts";
 import type { NodeConfig } from "./node-config.ts";
-
-vi.mock("node:os", async (original) => ({ ...(await original<object>()), totalmem: () => 2 ** 36 }));
-afterEach(() => vi.restoreAllMocks());
 
 const BACKUP = "remote.storage.url=s3://backups/chronik";
 
@@ -14,8 +13,17 @@ const BACKUP = "remote.storage.url=s3://backups/chronik";
 const sharesOf = (mib: number) => memoryShares({ limitBytes: mib * MIB, heapBytes: Math.max(256, mib / 2) * MIB });
 
 function configIn(mib: number, ...overrides: string[]): NodeConfig {
-  vi.spyOn(process, "constrainedMemory").mockReturnValue(mib * MIB);
-  return loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: tmpdir() }).config;
+  vi.spyOn(os, "totalmem").mockReturnValue(mib * MIB);
+  vi.spyOn(process, "constrainedMemory").mockReturnValue(0);
+  // Hides the control groups of the machine that runs the test.
+  const read = vi.spyOn(fs, "readFileSync").mockReturnValue("");
+  syncBuiltinESMExports();
+  try {
+    return loadConfig({ file: undefined, environment: {}, overrides, flags: [], workingDir: tmpdir() }).config;
+  } finally {
+    read.mockRestore();
+    syncBuiltinESMExports();
+  }
 }
 
 describe("memoryShares", () => {
@@ -94,6 +102,14 @@ describe("the configuration of a small node", () => {
     // Only a raised setting can cause the warning.
     const raised = `queued.max.request.bytes=${configIn(mib).memory.queuedBytes + MIB}`;
     expect(memoryWarning(configIn(mib, BACKUP, raised))).toBeNull();
+  });
+
+  it("follows from chronik.memory.bytes, up to the hard limit", () => {
+    const small = `chronik.memory.bytes=${256 * MIB}`;
+    expect(sizesOf(configIn(65_536, BACKUP, small))).toEqual([12, 12, 8, 16, 16]);
+    expect(configIn(65_536, small, "chronik.nodes=3").memory.limitBytes).toBe(256 * MIB);
+    expect(configIn(512, `chronik.memory.bytes=${4096 * MIB}`).memory.limitBytes).toBe(512 * MIB);
+    expect(() => configIn(512, "chronik.memory.bytes=512")).toThrow(/chronik\.memory\.bytes.*268435456/);
   });
 
   it("warns below the minimum", () => {

@@ -4,9 +4,9 @@
  * Each part has a full size, which it gets from {@link FULL_BYTES} of memory up. Below that, all parts shrink in
  * proportion to the memory that remains after {@link RUNTIME_BYTES}, some of them only to a minimum.
  */
-import { totalmem } from "node:os";
 import { getHeapStatistics } from "node:v8";
 import { DECOMPRESSED_BYTES_MAX } from "@chronik/kafka-protocol";
+import { hardMemoryLimit } from "./hard-memory-limit.ts";
 
 export const MIB = 1024 * 1024;
 /** The least memory that a node is designed for. With less, it has the same sizes and logs a warning. */
@@ -20,7 +20,7 @@ const POOL_SHARE = 1 / 8;
 
 /** The memory that one node can use. */
 export interface MemoryLimits {
-  /** The memory of the container or the machine, divided by the number of nodes on it. */
+  /** The memory of the container or the machine, divided by the number of nodes on it, or less if that is set. */
   readonly limitBytes: number;
   /** The V8 heap limit. */
   readonly heapBytes: number;
@@ -73,11 +73,12 @@ export interface MemoryShares {
   readonly caches: { readonly fetchSessionPartitionsMax: number; readonly aclDecisionsMax: number };
 }
 
-/** @param nodeCount How many nodes share the machine's memory. */
-export function memoryLimits(nodeCount: number): MemoryLimits {
-  // Without a limit, this is 0 or larger than physical memory.
-  const containerBytes = process.constrainedMemory?.() || Number.POSITIVE_INFINITY;
-  const limitBytes = Math.floor(Math.min(totalmem(), containerBytes) / nodeCount);
+/**
+ * @param nodeCount How many nodes share the machine's memory.
+ * @param givenBytes `chronik.memory.bytes`
+ */
+export function memoryLimits(nodeCount: number, givenBytes: number | null): MemoryLimits {
+  const limitBytes = Math.min(Math.floor(hardMemoryLimit() / nodeCount), givenBytes ?? Number.POSITIVE_INFINITY);
   return { limitBytes, heapBytes: getHeapStatistics().heap_size_limit };
 }
 

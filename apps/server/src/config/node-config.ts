@@ -6,6 +6,7 @@ import { availableParallelism } from "node:os";
 import { resolve as resolvePath } from "node:path";
 import type { BrokerOptions, NodeConfigSetting } from "@chronik/broker";
 import {
+  batchSizeProblem,
   type ConfigDefinition,
   isUsedDirectory,
   NODE_CONFIGS,
@@ -113,7 +114,7 @@ export function resolveNodeConfig(
   const parser = new SettingsParser(settings);
   const given = parser.values();
   const memory = {
-    ...memoryShares(memoryLimits(given["chronik.nodes"])),
+    ...memoryShares(memoryLimits(given["chronik.nodes"], given["chronik.memory.bytes"])),
     ...(settings.has("max.decompressed.message.bytes") && { decompressedBytesMax: DECOMPRESSED_BYTES_MAX }),
   };
   const values = withMemoryDefaults(given, settings, memory);
@@ -142,6 +143,7 @@ export function resolveNodeConfig(
   checkDataDir(values, parser);
   checkRange(values, parser, "group.min.session.timeout.ms", "group.max.session.timeout.ms");
   checkHeartbeatInterval(values, parser);
+  checkBatchSize(values, parser);
   checkRange(values, parser, "log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms");
   checkReplicaSelector(values, parser);
   checkConnectionLimits(values, parser);
@@ -252,6 +254,12 @@ function checkDataDir(values: NodeConfigValues, parser: SettingsParser): void {
 
 function checkRange(values: NodeConfigValues, parser: SettingsParser, min: NodeConfigName, max: NodeConfigName): void {
   if (values[min]! > values[max]!) parser.problem(min, `${values[min]} is more than ${max}, which is ${values[max]}`);
+}
+
+/** Only warns, because a node that was imported from Kafka or upgraded has to start with the file that it had. */
+function checkBatchSize(values: NodeConfigValues, parser: SettingsParser): void {
+  const problem = batchSizeProblem(values["message.max.bytes"], values["socket.request.max.bytes"]);
+  if (problem !== null && parser.isSet("message.max.bytes")) parser.warning("message.max.bytes", problem);
 }
 
 function checkHeartbeatInterval(values: NodeConfigValues, parser: SettingsParser): void {

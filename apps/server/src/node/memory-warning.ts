@@ -22,7 +22,7 @@ export function memoryWarning({ memory, broker, backup, nodeCount }: NodeConfig)
   const names = raised.map(([name, bytes]) => `${name}=${bytes}`).join(", ");
   return (
     `${risk}, of which ${formatMib(availableBytes)} are left for pools and caches, but their settings add up to ` +
-    `${formatMib(totalBytes)}. Raise the memory limit, or reduce or remove ${names}`
+    `${formatMib(totalBytes)}. Raise the memory limit or chronik.memory.bytes, or reduce or remove ${names}`
   );
 }
 

@@ -564,6 +564,14 @@ const NODE = {
       "additional node, node.id increases by 1 and the ports by 10, and the node has its own data directory. All " +
       "other settings apply to every node.",
   }),
+  "chronik.memory.bytes": longConfig({
+    default: null,
+    min: 256 * 1024 * 1024,
+    doc:
+      "The memory in bytes from which the node derives the sizes of its pools and caches. It is not enforced. The " +
+      "default and the most that applies is the machine's memory or the container's hard limit, divided by " +
+      "chronik.nodes.",
+  }),
   "chronik.image.defaults": booleanConfig({
     default: false,
     doc:
