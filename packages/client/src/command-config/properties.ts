@@ -4,9 +4,16 @@ import { UsageError } from "@chronik/common";
 export class Properties {
   /** Exposed for the keystore reader. */
   readonly values: ReadonlyMap<string, string>;
+  /** One sentence for each property that has no effect. */
+  readonly ignored: readonly string[];
   readonly #file: string | null;
 
-  constructor(file: string | null, settings: readonly { readonly name: string; readonly value: string }[]) {
+  constructor(
+    file: string | null,
+    settings: readonly { readonly name: string; readonly value: string }[],
+    ignored: readonly string[] = [],
+  ) {
+    this.ignored = ignored;
     this.#file = file;
     this.values = new Map(settings.map(({ name, value }) => [name, value.trim()]));
   }
@@ -35,6 +42,11 @@ export class Properties {
   }
 
   invalidFile(sentence: string): UsageError {
-    return new UsageError(this.#file === null ? sentence : `${this.#file}: ${sentence}`);
+    return this.error(this.#file === null ? sentence : `${this.#file}: ${sentence}`);
+  }
+
+  /** Adds the ignored properties, because a misspelled one is often why another one seems to be missing. */
+  error(message: string): UsageError {
+    return new UsageError([message, ...this.ignored].join("\n"));
   }
 }

@@ -79,6 +79,17 @@ describe("the --command-config file", () => {
     ]);
   });
 
+  it.each([
+    [`${SASL}PLAIN\n${JAAS.replace("jaas", "jass")}`, "sasl.jass.config"],
+    [`security.protocol=SASL_PLAINTEXT\nsasl.mechanisms=PLAIN\n${JAAS}`, "sasl.mechanisms"],
+    [`security.protocol=SSL\nssl.keystore.location=${STORES}encrypted.pem\nssl.key.pasword=s3cret`, "ssl.key.pasword"],
+    ["bootstrap.servers=SASL_PLAINTEXT://host:9092\nsasl.password=s3cret", "sasl.password"],
+  ])("names the ignored properties in an error, without their values: %#", async (text, name) => {
+    const message = await read(text).then(String, (error: Error) => error.message);
+    expect(message).toContain(`${name} has no effect`);
+    expect(message).not.toContain("s3cret");
+  });
+
   it("configures TLS keystores and truststores", async () => {
     const trust = `security.protocol=ssl\nssl.truststore.location=${STORES}ca.pem\n`;
     expect((await read(trust)).settings.tls).toMatchObject({ verifiesHost: true, presentsCertificate: false });

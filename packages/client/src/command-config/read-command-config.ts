@@ -1,4 +1,4 @@
-import { type Address, readPropertiesFile, type Setting, UsageError } from "@chronik/common";
+import { type Address, readPropertiesFile, type Setting } from "@chronik/common";
 import { nearestName } from "@chronik/diagnostics";
 import { type ClientSettings, PLAINTEXT } from "../client-settings.ts";
 import { type BootstrapServer, PROTOCOLS, parseBootstrapServers } from "./bootstrap-servers.ts";
@@ -44,8 +44,8 @@ export async function readCommandConfig(
     problems,
     warnings: fileWarnings,
   } = file === null ? NO_FILE : readPropertiesFile(file, process.cwd());
-  if (problems.length > 0) throw new UsageError(problems.join("\n"));
-  const properties = new Properties(file, settings);
+  const properties = new Properties(file, settings, [...fileWarnings, ...settings.flatMap(warningOf)]);
+  if (problems.length > 0) throw properties.error(problems.join("\n"));
   const configured = serversOf(properties);
   const { bootstrapServer = [], saslUsername, saslPassword, saslMechanism, tlsCa, tlsCert, tlsKey } = overrides;
   const schemes = [...(configured ?? []), ...bootstrapServer].flatMap(({ protocol }) => protocol ?? []);
@@ -63,7 +63,7 @@ export async function readCommandConfig(
       sasl: usesSasl ? saslSettings(properties, overrides) : null,
     },
     servers: overrides.bootstrapServer ?? configured,
-    warnings: [...fileWarnings, ...warnings, ...settings.flatMap(warningOf)],
+    warnings: [...properties.ignored, ...warnings],
     properties,
   };
 }

@@ -62,7 +62,7 @@ function passwordOf(properties: Properties, overrides: SaslOverrides, mechanism:
   const password = overrides.saslPassword ?? (username === options.get("username") ? options.get("password") : "");
   if (username && password) return { username, password };
   if (hasCredentials(overrides) || !properties.get("sasl.mechanism")) {
-    throw new UsageError(
+    throw properties.error(
       "SASL authentication needs a user name and a password; set --sasl-username and --sasl-password, or " +
         "CHRONIK_SASL_USERNAME and CHRONIK_SASL_PASSWORD",
     );
