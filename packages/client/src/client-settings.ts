@@ -1,10 +1,13 @@
 import type { checkServerIdentity, SecureContext } from "node:tls";
+import type { Trust } from "@chronik/credentials";
 import type { Advice } from "./connection/advice.ts";
 import type { SaslClient } from "./sasl/exchange.ts";
 
 export interface TlsSettings {
   /** Trusted CAs and the client certificate. */
   readonly context: SecureContext;
+  /** The CAs of `context`, for telling apart those that share a name. */
+  readonly trust?: Trust;
   /** Whether to verify that the broker's certificate matches its host name. */
   readonly verifiesHost: boolean;
   /** Custom host name verification. Defaults to that of Node.js. */

@@ -25,7 +25,7 @@ export {
   type ConnectionOverrides,
   readCommandConfig,
 } from "./command-config/read-command-config.ts";
-export { type RegistrySettings, registrySettings } from "./command-config/registry-settings.ts";
+export { type RegistrySettings, registrySettings, registryTlsOptions } from "./command-config/registry-settings.ts";
 // Comparing clusters.
 export { type CompareOptions, type CompareProgress, compareClusters } from "./compare/compare-clusters.ts";
 export { COMPARED_PARTS, type ComparedPart, type Comparison, type ComparisonEntry } from "./compare/comparison.ts";

@@ -1,5 +1,6 @@
 /** Reads the credentials that both the client and the server use: JAAS settings, SCRAM keys and TLS stores. */
 
+export { hasTrustedPath, isTrustedClient, type Trust, tryOtherPaths } from "./chains/other-paths.ts";
 export { invalidSetting } from "./invalid-setting.ts";
 export { formatJaas, type LoginModule, parseJaas, parseJaasFile } from "./jaas.ts";
 export { hasPlaceholder, placeholderProblem, UNRESOLVED_PLACEHOLDER } from "./placeholders.ts";

@@ -152,6 +152,7 @@ function tlsSettings(options: Exclude<ConnectionOptions["ssl"], boolean | undefi
   }
   return {
     context: secureContext ?? createSecureContext(options),
+    ...(secureContext === undefined && { trust: options }),
     verifiesHost: true,
     verifiesChain: rejectUnauthorized !== false,
     presentsCertificate: (cert ?? pfx ?? secureContext) !== undefined,

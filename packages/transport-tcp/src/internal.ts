@@ -2,6 +2,7 @@
 export { EvictionQueue } from "./eviction-queue.ts";
 export { LENGTH_FIELD_BYTES, replicationPayloadOf } from "./frame.ts";
 export { NodeListener, NodeStream } from "./node-sockets.ts";
-export { rawSocketOf, sendAlert, useSecureContext } from "./secure/private-tls.ts";
+export { rawSocketOf, useSecureContext } from "./secure/private-tls.ts";
+export { rejectCertificate } from "./secure/reject-certificate.ts";
 export { RejectedStream } from "./secure/rejected-stream.ts";
 export { secureAcceptor } from "./secure/secure-sockets.ts";

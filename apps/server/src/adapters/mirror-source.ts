@@ -1,18 +1,34 @@
 import type { MirrorSource, SourceConnection, SourceRegistry } from "@chronik/broker/internal";
-import { adviceForFile, type ClientSettings, Connection, readCommandConfig, registrySettings } from "@chronik/client";
+import {
+  adviceForFile,
+  type ClientSettings,
+  Connection,
+  readCommandConfig,
+  registrySettings,
+  registryTlsOptions,
+} from "@chronik/client";
 import type { RegistryExport } from "@chronik/schema-registry/serde";
 import type { MirrorConfig } from "../config/mirror.ts";
 
 const FILE = "the file of chronik.mirror.command.config";
 const REGISTRY_TIMEOUT_MS = 15_000;
-const ADVICE = adviceForFile(FILE, "check chronik.mirror.bootstrap.servers");
+
+/** A node has no terminal for the file's warnings, so each error that refers to the file includes them. */
+function adviceFor(ignored: readonly string[]): ReturnType<typeof adviceForFile> {
+  const file = ignored.length === 0 ? FILE : `${FILE} (${ignored.join("; ")})`;
+  return adviceForFile(file, "check chronik.mirror.bootstrap.servers");
+}
 
 /** The file is read for each connection, so that a changed password or certificate needs no restart. */
 export function mirrorSource({ servers, commandConfig }: MirrorConfig): MirrorSource {
   const readFile = () => readCommandConfig(commandConfig, { bootstrapServer: servers });
   async function readSettings(): Promise<ClientSettings> {
     const { settings, properties } = await readFile();
-    return { ...settings, clientId: properties.get("client.id") ?? "chronik-mirror", advice: ADVICE };
+    return {
+      ...settings,
+      clientId: properties.get("client.id") ?? "chronik-mirror",
+      advice: adviceFor(properties.ignored),
+    };
   }
   return {
     listServers: (done) =>
@@ -38,7 +54,7 @@ function sourceRegistry(properties: Parameters<typeof registrySettings>[0]): Sou
     const { exportRegistry, httpTransport, RegistryError } = await import("@chronik/schema-registry/serde");
     const options = {
       credentials: credentials ?? undefined,
-      tls: tls === null ? {} : { secureContext: tls.context },
+      ...registryTlsOptions(tls),
       timeoutMs: REGISTRY_TIMEOUT_MS,
       signal,
     };

@@ -3,6 +3,8 @@ import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import type { SecureContextOptions } from "node:tls";
 import { type Address, isWildcard } from "@chronik/common";
+import { isTrustedClient } from "@chronik/credentials";
+import { rawSocketOf, rejectCertificate, useSecureContext } from "@chronik/transport-tcp/internal";
 import { AdminConnections } from "./admin-connections.ts";
 
 export interface HttpServerOptions {
@@ -103,16 +105,25 @@ function serverOf(
 ): Server {
   const options = { requestTimeout: requestTimeoutMs, connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS };
   if (tls === undefined) return createServer(options, listener);
-  let context = tls();
-  const clients = { requestCert: clientAuth !== "none", rejectUnauthorized: clientAuth === "required" };
-  const server = createSecureServer(
-    { ...options, ...context, ...clients, handshakeTimeout: HANDSHAKE_TIMEOUT_MS },
-    listener,
-  );
-  // Must run before Node.js starts the handshake.
-  server.prependListener("connection", () => {
-    if (context !== tls()) server.setSecureContext(tls());
+  let context: SecureContextOptions | undefined;
+  // Node.js would reject a certificate before `isTrustedClient` has seen it.
+  const clients = { requestCert: clientAuth !== "none", rejectUnauthorized: false };
+  const server = createSecureServer({ ...options, ...clients, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, listener);
+  const reload = (): void => {
+    // Without a session id context, clients with certificates cannot resume sessions.
+    if (context !== tls()) useSecureContext(server, { ...tls(), sessionIdContext: "chronik" });
     context = tls();
+  };
+  reload();
+  // Must run before Node.js starts the handshake.
+  server.prependListener("connection", reload);
+  if (clientAuth === "none") return server;
+  // The HTTP parser must never get the socket of a rejected client.
+  const parsers = server.listeners("secureConnection");
+  server.removeAllListeners("secureConnection").on("secureConnection", (socket) => {
+    socket.authorized = isTrustedClient(socket, tls());
+    if (socket.authorized || clientAuth === "requested") for (const parse of parsers) parse.call(server, socket);
+    else rejectCertificate(socket, rawSocketOf(socket, []));
   });
   return server;
 }

@@ -1,4 +1,4 @@
-import { ClientError, registrySettings } from "@chronik/client";
+import { ClientError, registrySettings, registryTlsOptions } from "@chronik/client";
 import { UsageError } from "@chronik/common";
 import type { RecordCodec, RegistryClient, RegistryError, Transport } from "@chronik/schema-registry/serde";
 import { type RegistryFlags, registryUrlOf } from "../connection-options.ts";
@@ -56,7 +56,7 @@ export async function findRegistryAt(named: string | undefined, connection: Conn
   const send = serde.httpTransport({
     url: url.href,
     credentials,
-    tls: tls === null ? {} : { secureContext: tls.context },
+    ...registryTlsOptions(tls),
     timeoutMs: settings.requestTimeoutMs,
   });
   const transport: Transport = async (request) => {

@@ -1,5 +1,8 @@
 /** The schema registry settings of a client properties file, with the names that Confluent's clients use. */
+import type { Socket } from "node:net";
+import type { ConnectionOptions } from "node:tls";
 import { UsageError } from "@chronik/common";
+import { tryOtherPaths } from "@chronik/credentials";
 import type { TlsSettings } from "../client-settings.ts";
 import type { HttpCredentials } from "../sasl/exchange.ts";
 import { Properties } from "./properties.ts";
@@ -31,6 +34,15 @@ export async function registrySettings(properties: Properties): Promise<Registry
   return { urls, credentials: credentialsOf(properties), tls: await tlsOf(properties) };
 }
 
+/** Returns the TLS options of the registry's `httpTransport`. */
+export function registryTlsOptions(tls: TlsSettings | null): {
+  readonly tls?: Pick<ConnectionOptions, "secureContext">;
+  readonly onSocket?: (socket: Socket) => void;
+} {
+  if (tls === null) return {};
+  return { tls: { secureContext: tls.context }, onSocket: (socket) => tryOtherPaths(socket, tls.trust ?? {}) };
+}
+
 function credentialsOf(properties: Properties): HttpCredentials | null {
   const get = (name: string) => properties.get(PREFIX + name) ?? properties.get(name);
   const token = get(TOKEN);
@@ -42,14 +54,14 @@ function credentialsOf(properties: Properties): HttpCredentials | null {
   return { username: userInfo.slice(0, colon), password: userInfo.slice(colon + 1) };
 }
 
-async function tlsOf({ values }: Properties): Promise<TlsSettings | null> {
-  const own = [...values].filter(([name]) => name.startsWith(`${PREFIX}ssl.`));
+async function tlsOf(properties: Properties): Promise<TlsSettings | null> {
+  const own = [...properties.values].filter(([name]) => name.startsWith(`${PREFIX}ssl.`));
   if (own.length === 0) return null;
   const settings = own.map(([name, value]) => ({ name: name.slice(PREFIX.length), value }));
   try {
     return (await tlsSettings(new Properties(null, settings), {})).tls;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw new UsageError(error.message.replace(/(?<![\w./])ssl\./g, `${PREFIX}ssl.`));
+    throw properties.error(error.message.replace(/(?<![\w./])ssl\./g, `${PREFIX}ssl.`));
   }
 }

@@ -29,6 +29,7 @@ export async function tlsSettings(
   const secureContext = createSecureContext(context);
   const tls = {
     context: secureContext,
+    trust: context,
     verifiesHost: checksHost(properties),
     presentsCertificate: keyStore !== undefined,
   };
@@ -72,7 +73,7 @@ async function readOptions(properties: Properties, replacements: readonly Replac
     const [name, , option] = replacements.find(([each]) => error.message.startsWith(each)) ?? [];
     throw name === undefined
       ? properties.invalidFile(error.message)
-      : new UsageError(error.message.replace(name, option!));
+      : properties.error(error.message.replace(name, option!));
   }
 }
 

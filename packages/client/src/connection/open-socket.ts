@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { connect as connectPlain, isIP, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { type Address, formatAddress, systemErrorCode } from "@chronik/common";
+import { tryOtherPaths } from "@chronik/credentials";
 import { ClientError } from "../client-error.ts";
 import type { ClientSettings } from "../client-settings.ts";
 import { COMMAND_LINE_ADVICE } from "./advice.ts";
@@ -31,6 +32,7 @@ export async function openSocket(address: Address, settings: ClientSettings, tim
           ...(tls.checkIdentity && { checkServerIdentity: tls.checkIdentity }),
           ...(!tls.verifiesHost && { checkServerIdentity: () => undefined }),
         });
+  if (tls?.trust !== undefined) tryOtherPaths(socket, tls.trust);
   socket.setNoDelay(true);
   let hasConnected = false;
   socket.once("connect", () => {

@@ -3,6 +3,7 @@ import { type Advice, COMMAND_LINE_ADVICE } from "./advice.ts";
 
 const UNTRUSTED: ReadonlySet<string> = new Set([
   "CERT_REJECTED",
+  "CERT_SIGNATURE_FAILURE",
   "CERT_UNTRUSTED",
   "DEPTH_ZERO_SELF_SIGNED_CERT",
   "SELF_SIGNED_CERT_IN_CHAIN",

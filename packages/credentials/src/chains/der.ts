@@ -8,11 +8,30 @@ export interface Value {
 
 /** The tag of a certificate's optional version. */
 const VERSION = 0xa0;
+const EXTENSIONS = 0xa3;
 
 export function fieldsOf(certificate: Uint8Array): { serialNumber: Value; issuer: Value; subject: Value } {
   const fields = parts(parts(one(certificate))[0]!);
   const [serialNumber, _algorithm, issuer, _validity, subject] = fields.slice(fields[0]!.tag === VERSION ? 1 : 0);
   return { serialNumber: serialNumber!, issuer: issuer!, subject: subject! };
+}
+
+export interface Extension {
+  /** The content of its object identifier, in hexadecimal. */
+  readonly id: string;
+  readonly isCritical: boolean;
+  /** DER that OpenSSL validates only if it knows the extension. */
+  readonly value: Uint8Array;
+}
+
+export function extensionsOf(certificate: Uint8Array): Extension[] {
+  const tagged = parts(parts(one(certificate))[0]!).find(({ tag }) => tag === EXTENSIONS);
+  if (tagged === undefined) return [];
+  return parts(one(tagged.content)).map((extension) => {
+    const fields = parts(extension);
+    const isCritical = fields.length === 3 && fields[1]!.content[0] !== 0;
+    return { id: fields[0]!.content.toHex(), isCritical, value: fields.at(-1)!.content };
+  });
 }
 
 export function parts({ content }: Value): Value[] {

@@ -35,10 +35,20 @@ export function chainFrom(leaf: X509Certificate, others: readonly X509Certificat
   const chain = [leaf];
   for (;;) {
     const last = chain.at(-1)!;
-    const next = others.find((other) => !chain.includes(other) && last.checkIssued(other));
-    if (next === undefined || last.checkIssued(last)) return chain;
+    // CAs may share a name, and an expired certificate may precede its renewal.
+    const issuers = others.filter((other) => !chain.includes(other) && isIssuedBy(last, other));
+    const next = issuers.find((issuer) => validityProblem(issuer) === undefined) ?? issuers[0];
+    if (next === undefined || isSelfSigned(last)) return chain;
     chain.push(next);
   }
+}
+
+export function isSelfSigned(certificate: X509Certificate): boolean {
+  return isIssuedBy(certificate, certificate);
+}
+
+function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
+  return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
 }
 
 /** Checks the validity period. Returns a problem that completes "its certificate …", or undefined. */

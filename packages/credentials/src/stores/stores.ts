@@ -5,6 +5,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { systemErrorCode } from "@chronik/common";
+import { withoutCycles } from "../chains/cross-signatures.ts";
 import { invalidSetting } from "../invalid-setting.ts";
 import { certificatesIn, chainFrom, privateKeysIn, revocationsIn, validityProblem } from "./certificates.ts";
 import { type DecodeStore, decodeOnWorker } from "./decode-on-worker.ts";
@@ -83,7 +84,7 @@ export async function readTrustStore(settings: StoreSettings, tools: StoreTools 
   if (pem !== null) return trusted(pem, location, setting);
   const { certificates } = await fromBinary(bytes, { settings, which: "ssl.truststore", location, tools });
   if (certificates.length === 0) throw invalidSetting(setting, "there is no certificate in it");
-  return { certificates, revocations: [], file: location };
+  return { certificates: withoutCycles(certificates, setting), revocations: [], file: location };
 }
 
 interface Found {
@@ -226,5 +227,5 @@ function joined({ keys, certificates }: Found, file: string | null, setting: str
 function trusted(pem: string, file: string | null, setting: string): TrustStore {
   const certificates = pemCertificates(pem, setting);
   if (certificates.length === 0) throw invalidSetting(setting, "there is no certificate in it");
-  return { certificates, revocations: revocationsIn(pem), file };
+  return { certificates: withoutCycles(certificates, setting), revocations: revocationsIn(pem), file };
 }

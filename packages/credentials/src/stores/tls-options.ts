@@ -1,6 +1,9 @@
 /** The `node:tls` options that correspond to the `ssl.*` settings, for clients and servers. */
+import { constants, type X509Certificate } from "node:crypto";
 import { getCiphers, type SecureContextOptions, type SecureVersion } from "node:tls";
+import { hasAmbiguousNames } from "../chains/other-paths.ts";
 import { invalidSetting } from "../invalid-setting.ts";
+import { chainFrom } from "./certificates.ts";
 import { type KeyStore, readKeyStore, readTrustStore, type StoreSettings, type StoreTools } from "./stores.ts";
 
 export interface TlsOptions {
@@ -16,12 +19,14 @@ export async function readTlsOptions(settings: StoreSettings, tools: StoreTools 
   const ciphers = ciphersOf(settings);
   const keyStore = await readKeyStore(settings, tools);
   const trustStore = await readTrustStore(settings, tools);
+  const ambiguous =
+    trustStore !== undefined && hasAmbiguousNames(trustStore.certificates) ? trustStore.certificates : [];
   const context = {
     ...versions,
     ...(ciphers !== null && { ciphers }),
     ...(keyStore !== undefined && {
       key: keyStore.key.export({ type: "pkcs8", format: "pem" }),
-      cert: keyStore.chain.map(String).join(""),
+      cert: chainToSend(keyStore, ambiguous).map(String).join(""),
     }),
     ...(trustStore !== undefined && {
       ca: trustStore.certificates.map(String),
@@ -29,8 +34,19 @@ export async function readTlsOptions(settings: StoreSettings, tools: StoreTools 
       // As in Java, every certificate in a truststore is a trust anchor, not only self-signed ones.
       allowPartialTrustChain: true,
     }),
+    // A resumed session lacks the client's intermediate CAs, which `isTrustedClient` may need.
+    ...(ambiguous.length > 0 && asksForCertificate(settings) && { secureOptions: constants.SSL_OP_NO_TICKET }),
   };
   return { context, keyStore };
+}
+
+/** OpenSSL would complete a single certificate with the first trusted CA of the right name, which Java may reject. */
+function chainToSend({ chain }: KeyStore, trusted: readonly X509Certificate[]): readonly X509Certificate[] {
+  return chain.length === 1 ? chainFrom(chain[0]!, trusted) : chain;
+}
+
+function asksForCertificate(settings: StoreSettings): boolean {
+  return (settings.get("ssl.client.auth") || "none") !== "none";
 }
 
 const VERSIONS: readonly SecureVersion[] = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"];

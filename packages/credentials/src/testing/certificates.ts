@@ -1,4 +1,4 @@
-import { constants, generateKeyPairSync, privateEncrypt } from "node:crypto";
+import { constants, createPublicKey, generateKeyPairSync, privateEncrypt } from "node:crypto";
 import forge from "node-forge";
 
 /** A private key and its certificate. */
@@ -15,6 +15,14 @@ export interface CertificateOptions {
   readonly isAuthority?: boolean;
   /** Whether the extended key usage is only serverAuth. */
   readonly isServerOnly?: boolean;
+  /** Certifies this holder's key again, as a renewal or a cross-signature does. Default: a new key. */
+  readonly keyOf?: Holder;
+  /** Whether it has subject and authority key identifiers. */
+  readonly hasKeyIds?: boolean;
+  /** In forge's notation. Each replaces a default extension of the same name. */
+  readonly extensions?: readonly { readonly name?: string; readonly [field: string]: unknown }[];
+  /** Default: SHA-256. */
+  readonly hasSha1?: boolean;
   /** Default: yesterday. */
   readonly fromDay?: number;
   /** Default: tomorrow. */
@@ -58,12 +66,17 @@ function signerOf(key: string): forge.pki.rsa.PrivateKey {
   return { sign } as unknown as forge.pki.rsa.PrivateKey;
 }
 
+function publicKeyOf(privateKey: string): forge.pki.rsa.PublicKey {
+  return forge.pki.publicKeyFromPem(createPublicKey(privateKey).export({ type: "spki", format: "pem" }) as string);
+}
+
 /** Issues a certificate for localhost. Its key differs from those of the previous fifteen. */
 export function issue(options: CertificateOptions): Holder {
   const { subject, issuer, isAuthority = false, isServerOnly = false, fromDay = -1, toDay = 1 } = options;
-  const { publicKey, privateKey } = nextKey();
+  const { keyOf, hasKeyIds = false, extensions = [] } = options;
+  const privateKey = keyOf?.key ?? nextKey().privateKey;
   const certificate = forge.pki.createCertificate();
-  certificate.publicKey = forge.pki.publicKeyFromPem(publicKey);
+  certificate.publicKey = publicKeyOf(privateKey);
   certificate.serialNumber = (serial++).toString(16).padStart(4, "0");
   certificate.validity.notBefore = new Date(Date.now() + fromDay * DAY_MS);
   certificate.validity.notAfter = new Date(Date.now() + toDay * DAY_MS);
@@ -75,11 +88,17 @@ export function issue(options: CertificateOptions): Holder {
   certificate.setIssuer(
     issuer === undefined ? attributes : forge.pki.certificateFromPem(issuer.certificate).subject.attributes,
   );
-  certificate.setExtensions([
+  const keyIdentifier = forge.pki.getPublicKeyFingerprint(publicKeyOf(issuer?.key ?? privateKey)).getBytes();
+  const defaults = [
     { name: "basicConstraints", cA: isAuthority, critical: true },
     { name: "subjectAltName", altNames: [{ type: 2, value: "localhost" }] },
     ...(isServerOnly ? [{ name: "extKeyUsage", serverAuth: true }] : []),
-  ]);
-  certificate.sign(signerOf(issuer?.key ?? privateKey), forge.md.sha256.create());
+    ...(hasKeyIds ? [{ name: "subjectKeyIdentifier" }, { name: "authorityKeyIdentifier", keyIdentifier }] : []),
+  ];
+  const isReplaced = ({ name }: { name: string }) => extensions.some((each) => each.name === name);
+  certificate.setExtensions([...defaults.filter((each) => !isReplaced(each)), ...extensions]);
+  const signingKey = issuer?.key ?? privateKey;
+  if (options.hasSha1) certificate.sign(forge.pki.privateKeyFromPem(signingKey), forge.md.sha1.create());
+  else certificate.sign(signerOf(signingKey), forge.md.sha256.create());
   return { key: privateKey, certificate: forge.pki.certificateToPem(certificate) };
 }

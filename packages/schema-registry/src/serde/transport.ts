@@ -1,5 +1,6 @@
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
+import type { Socket } from "node:net";
 import { unescape as percentDecode } from "node:querystring";
 import type { ConnectionOptions } from "node:tls";
 
@@ -32,6 +33,12 @@ export interface HttpOptions {
   readonly credentials?: Credentials | undefined;
   /** The CAs to trust and the client certificate, for an `https:` URL. Default: those of Node.js. */
   readonly tls?: Pick<ConnectionOptions, "ca" | "cert" | "key" | "secureContext">;
+  /**
+   * Called with each socket before its handshake.
+   *
+   * @internal
+   */
+  readonly onSocket?: (socket: Socket) => void;
   /** The time limit for a request and its whole response. Default: 30 seconds. */
   readonly timeoutMs?: number | undefined;
   /** Cancels all requests. */
@@ -61,7 +68,8 @@ const MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
  *
  * @throws RegistryError if the URL is invalid.
  */
-export function httpTransport({ url, credentials, tls, timeoutMs = 30_000, signal }: HttpOptions): Transport {
+export function httpTransport(options: HttpOptions): Transport {
+  const { url, credentials, tls, onSocket, timeoutMs = 30_000, signal } = options;
   const { base, user } = parseUrl(url);
   const prefix = base.pathname.replace(/\/+$/, "");
   const authorization = authorizationOf(user ?? credentials);
@@ -77,6 +85,7 @@ export function httpTransport({ url, credentials, tls, timeoutMs = 30_000, signa
       return await new Promise<RegistryResponse>((resolve, reject) => {
         // Without an agent, no idle connection remains that the registry could close just as it is reused.
         const request = send(base, { ...tls, method, path: prefix + path, headers, signal, agent: false });
+        if (onSocket !== undefined) request.on("socket", onSocket);
         timer = setTimeout(() => {
           reject(new Error(`no response within ${timeoutMs} ms`));
           request.destroy();

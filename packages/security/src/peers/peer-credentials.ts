@@ -1,3 +1,4 @@
+import { isTrustedClient, tryOtherPaths } from "@chronik/credentials";
 import type { ClusterKey, PeerCertificates, SecureSocketsOptions } from "@chronik/transport-tcp";
 import { type PortableRules, parseRules } from "../tls/portable-rules.ts";
 import { type NodePolicy, nodeRejectionReason, principalOf } from "./node-principals.ts";
@@ -24,6 +25,7 @@ export function secureOptionsOf(latest: () => PeerCredentials): SecureSocketsOpt
   const certificates: PeerCertificates = {
     context: () => latest().certificates!.rules.context,
     checksHost: first.checksHost,
+    verifier: { isTrustedClient, prepareDialed: tryOtherPaths },
     judge: ({ raw }) => {
       const { rules, policy } = latest().certificates!;
       return nodeRejectionReason(policy, principalOf(raw, parseRules(rules)));

@@ -4,7 +4,7 @@ import type { IncomingMessage } from "node:http";
 import type { Clock, Logger } from "@chronik/broker";
 import { textOfFile } from "@chronik/common";
 import type { StoreSettings } from "@chronik/credentials";
-import { readTlsOptions } from "@chronik/credentials";
+import { readTlsOptions, tryOtherPaths } from "@chronik/credentials";
 import type { CryptoKey, JWSHeaderParameters } from "jose";
 
 const FETCH_MS_MAX = 10_000;
@@ -152,13 +152,16 @@ function encodingsOf(key: webcrypto.JsonWebKey): string[] {
 async function download(url: URL, tls: StoreSettings): Promise<string> {
   const isSecure = url.protocol === "https:";
   const { get } = await (isSecure ? import("node:https") : import("node:http"));
+  const context = isSecure ? (await readTlsOptions(tls)).context : {};
   const options = {
-    ...(isSecure && (await readTlsOptions(tls)).context),
+    ...context,
     headers: { accept: "application/json, */*", connection: "close", "user-agent": "chronik" },
     signal: AbortSignal.timeout(FETCH_MS_MAX),
   };
   const response = await new Promise<IncomingMessage>((resolve, reject) =>
-    get(url, options, resolve).on("error", reject),
+    get(url, options, resolve)
+      .on("socket", (socket) => tryOtherPaths(socket, context))
+      .on("error", reject),
   );
   if (response.statusCode !== 200) {
     response.destroy();

@@ -1,7 +1,8 @@
 import type { Socket } from "node:net";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { createServer, type SecureContextOptions, type Server, type TLSSocket } from "node:tls";
-import { rawSocketOf, sendAlert, useSecureContext } from "@chronik/transport-tcp/internal";
+import { hasTrustedPath, isTrustedClient } from "@chronik/credentials";
+import { rawSocketOf, rejectCertificate, useSecureContext } from "@chronik/transport-tcp/internal";
 import { subjectOf } from "./distinguished-name.ts";
 import {
   certificateFault,
@@ -13,7 +14,6 @@ import {
 } from "./handshake-failure.ts";
 import type { PrincipalRules } from "./principal-rules.ts";
 import { RevokedCertificates } from "./revoked-certificates.ts";
-import { isSignedBySameNameCa } from "./same-name-issuer.ts";
 
 export interface HandshakeRules {
   readonly context: SecureContextOptions;
@@ -47,10 +47,6 @@ const HANDSHAKE_MS_MAX = 30_000;
 const TURN_MS_MAX = 5;
 /** The first byte that every TLS client sends. */
 const HANDSHAKE_RECORD = 0x16;
-const LINGER_MS_MAX = 1000;
-/** TLS alert codes, as Java sends them. */
-const BAD_CERTIFICATE = 42;
-const CERTIFICATE_UNKNOWN = 46;
 
 /** Performs the TLS handshakes for the sockets that a listener has accepted, and verifies client certificates. */
 export class ClientHandshakes {
@@ -160,19 +156,15 @@ export class ClientHandshakes {
     }
     const { context, clientAuth, principalRules } = this.#rules;
     const certificate = clientAuth === "none" ? undefined : secured.getPeerX509Certificate();
-    const reject = (reason: string, alert = CERTIFICATE_UNKNOWN) => {
-      sendRejectionAlert(secured, socket, alert);
+    const reject = (reason: string) => {
+      rejectCertificate(secured, socket);
       this.#settle(socket, { refused: reason });
     };
     if (certificate === undefined) {
-      if (clientAuth === "required") return reject(NO_CERTIFICATE, BAD_CERTIFICATE);
+      if (clientAuth === "required") return reject(NO_CERTIFICATE);
       return this.#settle(socket, { socket: secured, principal: undefined });
     }
-    if (!secured.authorized) {
-      const code = String(secured.authorizationError);
-      const isTrusted = code === "DEPTH_ZERO_SELF_SIGNED_CERT" && isSignedBySameNameCa(certificate, context);
-      if (!isTrusted) return reject(certificateFault(code));
-    }
+    if (!isTrustedClient(secured, context)) return reject(certificateFault(String(secured.authorizationError)));
     this.#certified.set(secured, this.#open.get(socket)!.onRevoked);
     secured.once("close", () => this.#certified.delete(secured));
     if (trustsLess(context, verifiedWith)) {
@@ -202,6 +194,7 @@ export class ClientHandshakes {
    * client sent, so it can fail although the certificate is trusted. That client reconnects with a full handshake.
    */
   #findDistrust(secured: TLSSocket): string | null {
+    if (hasTrustedPath(secured, this.#rules.context, "clientAuth")) return null;
     const { ca, crl = [] } = this.#rules.context;
     try {
       this.#revoked ??= new RevokedCertificates([crl].flat().map(String));
@@ -232,21 +225,6 @@ export function trustsLess(after: SecureContextOptions, before: SecureContextOpt
   if (after === before) return false;
   const setOf = (pems: SecureContextOptions["ca"] = []) => new Set([pems].flat().map(String));
   return !setOf(before.ca).isSubsetOf(setOf(after.ca)) || !setOf(after.crl).isSubsetOf(setOf(before.crl));
-}
-
-/**
- * Closes the connection with an alert. Without one, clients assume a network error and retry forever.
- *
- * With TLS 1.2, the client is still waiting for the end of the handshake, which Node.js sends after this turn. An alert
- * before that must be unencrypted and aborts the handshake; Java would not treat a later one as a handshake failure.
- * With TLS 1.3 or a resumed session, the client has already completed the handshake.
- */
-function sendRejectionAlert(secured: TLSSocket, socket: Socket, alert: number): void {
-  secured.on("error", ignore);
-  secured.resume();
-  if (secured.getProtocol() === "TLSv1.3" || secured.isSessionReused()) sendAlert(secured);
-  else socket.write(Buffer.from([0x15, 3, 3, 0, 2, 2, alert]));
-  setTimeout(() => secured.destroy(), LINGER_MS_MAX).unref();
 }
 
 function ignore(): void {}

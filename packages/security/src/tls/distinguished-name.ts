@@ -1,5 +1,5 @@
 /** Formats certificate names as Java does, which is the form used in Kafka ACLs: `CN=alice,O=Example\, Inc`. */
-import { fieldsOf, parts, type Value } from "./der.ts";
+import { fieldsOf, parts, type Value } from "@chronik/credentials/der";
 
 /**
  * Returns the distinguished name of a certificate's subject.

@@ -14,6 +14,7 @@ const CERTIFICATE_FAULTS: Readonly<Record<string, string>> = {
   CERT_HAS_EXPIRED: "the client's certificate or one of its CA certificates has expired",
   CERT_NOT_YET_VALID: "the client's certificate is not yet valid",
   CERT_REVOKED: "the client's certificate was revoked",
+  CERT_SIGNATURE_FAILURE: `${UNKNOWN_CA}, although one has its name`,
   CRL_HAS_EXPIRED: NO_REVOCATIONS,
   DEPTH_ZERO_SELF_SIGNED_CERT: SELF_SIGNED,
   INVALID_PURPOSE: "the client's certificate is not valid for client authentication (extendedKeyUsage)",

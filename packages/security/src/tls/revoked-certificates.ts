@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { type DetailedPeerCertificate, rootCertificates, type SecureContextOptions } from "node:tls";
-import { fieldsOf, one, parts, type Value } from "./der.ts";
+import { fieldsOf, one, parts, type Value } from "@chronik/credentials/der";
 import { nameOf } from "./distinguished-name.ts";
 
 const INTEGER = 0x02;

@@ -27,13 +27,27 @@ export interface PeerCertificates {
    * returns a promise or a boolean, the certificate is rejected. By default every trusted certificate is accepted.
    */
   readonly judge?: (certificate: PeerCertificate) => string | null;
+  /**
+   * Verifies the chains that OpenSSL rejects, given the result of `context`.
+   *
+   * @internal
+   */
+  readonly verifier?: {
+    readonly isTrustedClient: (socket: TLSSocket, context: SecureContextOptions) => boolean;
+    readonly prepareDialed: (socket: TLSSocket, context: SecureContextOptions) => void;
+  };
+}
+
+export interface DialOptions extends ConnectionOptions {
+  /** Called before the handshake. */
+  readonly prepare?: (socket: TLSSocket) => void;
 }
 
 export interface Credentials {
   /** Returns whether a ClientHello is meant for these credentials, if several kinds are configured. */
   readonly matchesHello: (hello: Buffer) => boolean;
   /** Returns the options for each attempt. If the other side rejects one, the next is tried. */
-  readonly dialling: () => readonly ConnectionOptions[];
+  readonly dialling: () => readonly DialOptions[];
   /** Called for each connection. A new object replaces the previous options. */
   readonly accepting: () => TlsOptions;
   /** Returns why the client is not a node of the cluster, or null if it is. */
@@ -73,8 +87,8 @@ export function certifiedCredentials(certificates: PeerCertificates): Credential
   const name = "credentials.certificates";
   if (typeof certificates === "string") throw invalid(`${name} must be an object with context, but it is a string`);
   checkObject(certificates, name);
-  checkSpelling(certificates, name, ["context", "checksHost", "judge"]);
-  const { context, checksHost = true, judge = () => null } = certificates;
+  checkSpelling(certificates, name, ["context", "checksHost", "judge", "verifier"]);
+  const { context, checksHost = true, judge = () => null, verifier } = certificates;
   checkFunction(context, `${name}.context`);
   checkBoolean(checksHost, `${name}.checksHost`);
   checkFunction(judge, `${name}.judge`);
@@ -90,7 +104,8 @@ export function certifiedCredentials(certificates: PeerCertificates): Credential
     const secureContext = createSecureContext(latest);
     // Complete the handshake even with a bad certificate, so that the client can be told the reason.
     const accepting: TlsOptions = { ...latest, requestCert: true, rejectUnauthorized: false };
-    return { dialling: [{ secureContext, checkServerIdentity: identify }], accepting };
+    const prepare = (socket: TLSSocket) => verifier?.prepareDialed(socket, latest);
+    return { dialling: [{ secureContext, checkServerIdentity: identify, prepare }], accepting, latest };
   });
   return {
     matchesHello: () => true,
@@ -99,7 +114,8 @@ export function certifiedCredentials(certificates: PeerCertificates): Credential
     judge: (socket) => {
       const certificate = socket.getPeerCertificate();
       if (Object.keys(certificate).length === 0) return "it has no certificate";
-      if (!socket.authorized) return `its certificate is not trusted: ${socket.authorizationError}`;
+      const isTrusted = socket.authorized || verifier?.isTrustedClient(socket, current().latest);
+      if (!isTrusted) return `its certificate is not trusted: ${socket.authorizationError}`;
       return judged(certificate);
     },
   };

@@ -1,12 +1,18 @@
 /** {@link Sockets} over TLS. Both sides authenticate as cluster members, with a pre-shared key or with certificates. */
-import { type ConnectionOptions, connect } from "node:tls";
+import { connect } from "node:tls";
 import { checkObject, invalid } from "../arguments.ts";
 import { TransportError } from "../errors.ts";
 import { lookUpOnce, NodeListener, NodeStream, nodeSockets } from "../node-sockets.ts";
 import type { PeerAddress } from "../peer-address.ts";
 import type { ByteStream, Sockets } from "../ports.ts";
 import { type ClusterKey, checkClusterKeys } from "./cluster-key.ts";
-import { type Credentials, certifiedCredentials, keyedCredentials, type PeerCertificates } from "./credentials.ts";
+import {
+  type Credentials,
+  certifiedCredentials,
+  type DialOptions,
+  keyedCredentials,
+  type PeerCertificates,
+} from "./credentials.ts";
 import { explainDialling, unusableCredentials, usesNoTls } from "./failures.ts";
 import { FallbackStream, type NextAttempt } from "./fallback-stream.ts";
 import { RejectedStream } from "./rejected-stream.ts";
@@ -106,7 +112,7 @@ function checkNoCertificateOptions(options: object): void {
 }
 
 function dial(address: PeerAddress, { credentials, credential, plaintext }: Settings): ByteStream {
-  let choices: ConnectionOptions[];
+  let choices: DialOptions[];
   try {
     choices = credentials.flatMap((each) => each.dialling());
   } catch (error) {
@@ -125,9 +131,10 @@ function dial(address: PeerAddress, { credentials, credential, plaintext }: Sett
   return others.length === 0 && !plaintext ? first!() : new FallbackStream(first!, next);
 }
 
-function dialTls({ host, port }: PeerAddress, options: ConnectionOptions, credential: string): ByteStream {
+function dialTls({ host, port }: PeerAddress, { prepare, ...options }: DialOptions, credential: string): ByteStream {
   const to = { host, port, allowHalfOpen: true, lookup: lookUpOnce };
   const socket = connect({ ...options, ...to });
+  prepare?.(socket);
   socket.setNoDelay(true);
   let isSecure = false;
   socket.once("secureConnect", () => {

@@ -28,8 +28,10 @@ function saslClientOf({ mechanism, ...password }: Credentials): SaslClient {
 function tlsSettings({ certificate, caCertificates }: NonNullable<ConsoleEndpoint["tls"]>): TlsSettings {
   const own = new X509Certificate(certificate).fingerprint256;
   const others = caCertificates.length > 0 ? caCertificates : rootCertificates;
+  const trust = { ca: [certificate, ...others], allowPartialTrustChain: true };
   return {
-    context: createSecureContext({ ca: [certificate, ...others], allowPartialTrustChain: true }),
+    context: createSecureContext(trust),
+    trust,
     verifiesHost: true,
     checkIdentity: (host, shown) => (shown.fingerprint256 === own ? undefined : checkServerIdentity(host, shown)),
     presentsCertificate: false,
