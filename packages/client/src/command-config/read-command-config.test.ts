@@ -84,6 +84,7 @@ describe("the --command-config file", () => {
     [`security.protocol=SASL_PLAINTEXT\nsasl.mechanisms=PLAIN\n${JAAS}`, "sasl.mechanisms"],
     [`security.protocol=SSL\nssl.keystore.location=${STORES}encrypted.pem\nssl.key.pasword=s3cret`, "ssl.key.pasword"],
     ["bootstrap.servers=SASL_PLAINTEXT://host:9092\nsasl.password=s3cret", "sasl.password"],
+    ["security.protocol=SSL\nssl.keystore.key=-----BEGIN PRIVATE KEY-----\nMIIEs3cret", "line 3: this line"],
   ])("names the ignored properties in an error, without their values: %#", async (text, name) => {
     const message = await read(text).then(String, (error: Error) => error.message);
     expect(message).toContain(`${name} has no effect`);

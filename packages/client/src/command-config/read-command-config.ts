@@ -26,6 +26,7 @@ export interface ConnectionOverrides extends SaslOverrides, TlsOverrides {
 
 const NO_FILE = { settings: [], problems: [], warnings: [] };
 const NO_TLS = { tls: null, warnings: [] };
+const PROPERTY_NAME = /^[a-z]+([._][a-z]+)+$/i;
 const KNOWN: ReadonlySet<string> = new Set(KNOWN_PROPERTIES);
 
 /**
@@ -74,9 +75,11 @@ function protocolOf(properties: Properties): string {
   throw properties.invalid("security.protocol", `must be one of ${PROTOCOLS.join(", ")}`);
 }
 
-function warningOf({ name, origin }: Setting): string[] {
+function warningOf({ name, value, origin }: Setting): string[] {
   const why = withoutEffect(name);
-  return why === null ? [] : [`${origin}: ${name} has no effect: ${why}`];
+  // A stray line may be part of a password or a private key, and a node logs these sentences for its mirror.
+  const isName = PROPERTY_NAME.test(name) || (/^[a-z-]+$/.test(name) && value !== "");
+  return why === null ? [] : [`${origin}: ${isName ? name : "this line"} has no effect: ${why}`];
 }
 
 function withoutEffect(name: string): string | null {
