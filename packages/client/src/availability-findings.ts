@@ -101,7 +101,7 @@ function noLeader(partitions: readonly ReplicatedPartition[]): HealthFinding {
   const where = `${nodes.length === 1 ? "node" : "nodes"} ${nodes.join(", ")}`;
   return clientFinding("noLeader", {
     message: `no replica on ${where} can lead: ${summarize(partitions, "offline")}`,
-    advice: `the replicas have failed or lack records; resolve the other findings about them, or read the log of ${where}`,
+    advice: `the replicas have failed or lack records; resolve their other findings, or read the log of ${where}`,
   });
 }
 

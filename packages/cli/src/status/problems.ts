@@ -16,7 +16,7 @@ export function checkController(metadataLeader: number | null, mayBeOutdated: bo
   }
   if (!mayBeOutdated) return [];
   const message = "the metadata of the queried node may be outdated";
-  const advice = `query another node with -b, and check this one's connection with the controller, node ${metadataLeader}`;
+  const advice = `query another node with -b, and check this one's connection with node ${metadataLeader}`;
   return [clientFinding("outdatedMetadata", { message, advice })];
 }
 
@@ -28,7 +28,7 @@ export function checkNode({ nodeId, state, behind, disk, address }: NodeStatus):
       return disk?.isFull ? [fullDisk(nodeId)] : [];
     case "silent": {
       const message = `node ${nodeId} is not responding at ${formatAddress(address!)}`;
-      const advice = `start node ${nodeId} if it has stopped; otherwise check its load, and that clients can reach that address`;
+      const advice = `start node ${nodeId} if it has stopped; otherwise check its load and the network to that address`;
       return [clientFinding("silentNode", { message, advice })];
     }
     case "joining": {

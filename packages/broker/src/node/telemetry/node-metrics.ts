@@ -166,9 +166,9 @@ export class NodeMetrics implements MetricSource {
   }
 
   /**
-   * Omits the gauges of partitions, groups, queues and mirrors while this node may have been replaced as their leader without
-   * knowing it, because a sum over the nodes would count them twice. Counters and gauges without labels describe only
-   * this node.
+   * Omits the gauges of partitions, groups, queues and mirrors while this node may have been replaced as their leader
+   * without knowing it, because a sum over the nodes would count them twice. Counters and gauges without labels
+   * describe only this node.
    */
   #omitWhileOutdated(metric: Metric): Metric {
     if (metric.type !== "gauge" || metric.labels === undefined) return metric;

@@ -43,8 +43,8 @@ export function transactionMetrics(
     ),
     leaderMetric(
       "kafka_cluster_partition_laststableoffsetlag",
-      "Offsets between a partition's last stable offset and its high watermark, which read_committed consumers cannot " +
-        "read yet (leader only)",
+      "Offsets between a partition's last stable offset and its high watermark, which read_committed consumers " +
+        "cannot read yet (leader only)",
       replicas,
       ({ image, lastStableOffset, highWatermark }) => countOffsets(image.restoreGaps, lastStableOffset, highWatermark),
     ),
