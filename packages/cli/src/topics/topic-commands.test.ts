@@ -3,7 +3,6 @@ import { undoAdvice } from "./topic-commands.ts";
 
 it("advises a command that selects this deletion, and that restores a whole queue", () => {
   expect(undoAdvice(["orders"])).toMatch(/backup list --deleted, and run chronik restore --topic orders --at <time>$/);
-  expect(undoAdvice(["dlq.emails", "emails", "emails.scheduled"])).toContain(
-    "restore --topic emails --at <time>; repeat that",
-  );
+  expect(undoAdvice(["orders", "payments"])).toContain("restore --topic orders --at <time>; repeat that");
+  expect(undoAdvice(["dlq.emails", "emails", "emails.scheduled"])).toMatch(/run chronik restore --topic emails$/);
 });

@@ -10,6 +10,7 @@ import {
   readHealth,
   removeTopics,
   requireUnprotected,
+  scheduleTopicOf,
 } from "@chronik/client";
 import { counted, UsageError } from "@chronik/common";
 import { createPartitions, errorCodes } from "@chronik/kafka-protocol";
@@ -137,10 +138,12 @@ export function deleteTopicsCommand(
 
 /**
  * Names the shortest topic, which for a queue is its own. Restoring that one also restores its companions. Without
- * `--at`, the command would select a topic that a client has re-created since. The cluster does not return the time.
+ * `--at`, the command would select an ordinary topic that a client has re-created since. The cluster does not return the
+ * time.
  */
 export function undoAdvice(deleted: readonly string[]): string {
   const first = deleted.reduce((shortest, name) => (name.length < shortest.length ? name : shortest));
+  if (deleted.includes(scheduleTopicOf(first))) return `to restore the queue, run chronik restore --topic ${first}`;
   const advice =
     "to undo this, stop the producers, find the time of this deletion with chronik backup list --deleted, and run " +
     `chronik restore --topic ${first} --at <time>`;
