@@ -53,4 +53,5 @@ test("shows the most severe condition", () => {
     [{ ...partitions({ offline: 1 }), controller: null }, "bad", "The cluster has no controller"],
   ];
   for (const [overview, tone, title] of cases) expect(headlineOf(overview, health())).toMatchObject({ tone, title });
+  expect(headlineOf(partitions({ underReplicated: 2 }), health(["nodeBehind", true])).tone).toBe("warn");
 });

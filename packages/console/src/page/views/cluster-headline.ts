@@ -86,7 +86,8 @@ export function headlineOf(
     };
   }
   const problems = health?.findings.filter(({ isProblem }) => isProblem) ?? [];
-  if (problems.some(({ kind }) => kind !== "unknown")) {
+  const isCovered = (kind: string) => kind === "unknown" || (kind === "nodeBehind" && underReplicated > 0);
+  if (problems.some(({ kind }) => !isCovered(kind))) {
     const title = `The cluster has ${counted(problems.length, "problem")}`;
     return { tone: "bad", title, description: "The findings below show how to resolve each." };
   }
