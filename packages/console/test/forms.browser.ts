@@ -46,7 +46,7 @@ test("compares a setting with its value when the dialog opens, and again when it
 
   await configure("orders", "retention.ms", "2592000000");
   await confirm(dialog);
-  await dialog.getByText("The value of retention.ms has changed. Nothing was changed.").waitFor();
+  await dialog.getByText("The value of retention.ms has changed. The action was not sent.").waitFor();
   await dialog.getByText("from 30 days (2592000000) to 7 days (604800000).").waitFor();
   await inspect(page, "setting-has-changed");
   expect(await settingOf("orders", "retention.ms")).toBe("2592000000");
@@ -86,7 +86,7 @@ test("shows and accepts sizes and durations in units", async () => {
   await dialog.getByLabel("Settings").fill("retention.ms=2d12h\nsegment.bytes=64 MiB");
   await complete(dialog, "Created topic clicks.");
   await page.getByRole("navigation", { name: "Views of" }).getByRole("link", { name: "Settings" }).click();
-  await page.getByText("about 3 days (216000000)").waitFor();
+  await page.getByText("2 days 12 h (216000000)").waitFor();
   await page.getByText("64 MiB (67108864)").waitFor();
   await inspect(page, "settings-in-units");
 

@@ -46,6 +46,7 @@ test("a user who may read one topic sees that topic, no problem and no action", 
   const page = await visitWith("reader", named("orders", allow("reader", "TOPIC", ["READ"])));
   await heading(page, "Your topics are in sync").waitFor();
   expect(await page.getByRole("main").getByText("problem").count()).toBe(0);
+  await page.getByText("No groups that you may see").waitFor();
   await inspect(page, "reader-cluster");
   await page.getByRole("link", { name: "1 topic that you may see" }).click();
   await page.getByRole("link", { name: "orders" }).waitFor();

@@ -92,6 +92,10 @@ export function createConsoleNode(options: ConsoleNodeOptions): ConsoleNode {
       fullNodes: broker()?.fullNodes ?? [],
       stalledNodes: broker()?.stalledNodes ?? [],
       minInsyncReplicas: config.broker.topicDefaults?.minInsyncReplicas ?? 1,
+      derivedDefaults: {
+        "retention.ms": config.broker.nodeConfigs?.get("log.retention.ms")?.value,
+        "segment.ms": config.broker.nodeConfigs?.get("log.roll.ms")?.value,
+      },
       mayCreateTopics: mayCreateTopics(broker(), principal, listener.name),
       readOnlyTopics: broker()?.readOnlyTopics ?? null,
     }),

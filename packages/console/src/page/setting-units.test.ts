@@ -3,7 +3,8 @@ import { editableValue, inUnits, parseSetting } from "./setting-units.ts";
 
 test.each([
   ["retention.ms", "259200000", "3 days", "3 days"],
-  ["retention.ms", "260000000", "about 3 days", "260000000"],
+  ["retention.ms", "260000000", "about 3 days 13 min", "260000000"],
+  ["retention.ms", "216000000", "2 days 12 h", "2 days 12 h"],
   ["retention.bytes", "-1", "unlimited", "unlimited"],
   ["local.retention.ms", "-2", null, "-2"],
   ["flush.ms", "9223372036854775807", "unlimited", "9223372036854775807"],

@@ -32,18 +32,25 @@ const QUANTITIES: readonly Quantity[] = [
 
 /** The settings for which -1 means no limit. For the others, the meaning of a negative value varies. */
 const RETENTION = /^(log\.)?retention\./;
+const DAY_MS = 86_400_000;
 const LONG_MAX = "9223372036854775807";
 
 function duration(names: RegExp, unit: string, unitMs: number): Quantity {
   return {
     names,
-    format: (value) => formatDuration(value * unitMs),
+    format: (value) => withRemainder(value * unitMs),
     parse(text) {
       const ms = parseDuration(text);
       return ms !== null && ms % unitMs === 0 ? ms / unitMs : null;
     },
     expected: `a duration such as 12 h or 7 days, or a number of ${unit}`,
   };
+}
+
+/** Returns `2 days 12 h` for what `formatDuration` rounds to whole days. */
+function withRemainder(ms: number): string {
+  const restMs = ms > 2 * DAY_MS ? ms % DAY_MS : 0;
+  return restMs === 0 ? formatDuration(ms) : `${formatDuration(ms - restMs)} ${formatDuration(restMs)}`;
 }
 
 function quantityOf(name: string): Quantity | undefined {
@@ -61,7 +68,7 @@ export function inUnits(name: string, value: string): string | null {
 
 /** Returns a phrase such as `5 min` or `about 3 min`. */
 export function describeDuration(ms: number): string {
-  return describe({ format: formatDuration, parse: parseDuration }, ms);
+  return describe({ format: withRemainder, parse: parseDuration }, ms);
 }
 
 function describe({ format, parse }: Pick<Quantity, "format" | "parse">, value: number): string {

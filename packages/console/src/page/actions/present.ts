@@ -30,7 +30,7 @@ export function usePresent<T>(read: () => Promise<T>): Present<T> {
     const present = await read();
     setState({ value: present });
     const change = findChange(value!, present);
-    if (change !== null) throw new Error(`${change} Nothing was changed. Check the new effect, and confirm again.`);
+    if (change !== null) throw new Error(`${change} The action was not sent. Check the new effect, and confirm again.`);
   };
   return { value, failure, recheck };
 }

@@ -2,6 +2,7 @@ import { type ComponentChildren, createContext } from "preact";
 import { useContext } from "preact/hooks";
 import type { Live } from "../live.ts";
 import type { RequestError } from "../request.ts";
+import { SessionContext } from "../session.ts";
 import { Command } from "./text.tsx";
 
 /** An empty state with a hint on what to do next. */
@@ -12,6 +13,16 @@ export function Empty({ title, command, children }: { title: string; command?: s
       {children !== undefined && <p>{children}</p>}
       {command !== undefined && <Command line={command} />}
     </div>
+  );
+}
+
+/** The empty state of a list from which ACLs may hide entries. */
+export function NoneYet({ noun, command, children }: { noun: string; command: string; children: ComponentChildren }) {
+  const { needsSignIn } = useContext(SessionContext)!;
+  return (
+    <Empty title={needsSignIn ? `No ${noun} that you may see` : `No ${noun} yet`} command={command}>
+      {children}
+    </Empty>
   );
 }
 

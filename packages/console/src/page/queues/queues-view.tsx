@@ -4,7 +4,7 @@ import { counted } from "../format.ts";
 import { useLive } from "../live.ts";
 import { useLiveEach } from "../live-each.ts";
 import { replaceAddress } from "../navigation.ts";
-import { Empty, Loaded } from "../parts/notice.tsx";
+import { Empty, Loaded, NoneYet } from "../parts/notice.tsx";
 import { Pager, pageOffsetIn } from "../parts/pager.tsx";
 import { Search } from "../parts/search.tsx";
 import { type Column, Table } from "../parts/table.tsx";
@@ -87,10 +87,10 @@ function NoQueues({ isSearch }: { isSearch: boolean }) {
     );
   }
   return (
-    <Empty title="No queues yet" command="chronik topics create emails --config chronik.queue.enable=true">
+    <NoneYet noun="queues" command="chronik topics create emails --config chronik.queue.enable=true">
       A queue is a topic and a share group that works on it. The Node.js package @chronik/queue creates one on first
       use. To create one yourself:
-    </Empty>
+    </NoneYet>
   );
 }
 

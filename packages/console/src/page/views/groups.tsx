@@ -4,7 +4,7 @@ import { counted } from "../format.ts";
 import { useLags } from "../lags.ts";
 import { useLive } from "../live.ts";
 import { replaceAddress } from "../navigation.ts";
-import { Empty, Loaded } from "../parts/notice.tsx";
+import { Empty, Loaded, NoneYet } from "../parts/notice.tsx";
 import { Pager, pageOffsetIn } from "../parts/pager.tsx";
 import { Search } from "../parts/search.tsx";
 import { GroupTable } from "./group-table.tsx";
@@ -66,8 +66,8 @@ export function GroupsNotice({ of, search = "" }: { of: GroupList; search?: stri
     );
   }
   return (
-    <Empty title="No groups yet" command="chronik consume greetings --group readers">
+    <NoneYet noun="groups" command="chronik consume greetings --group readers">
       Consume with a group id to create one:
-    </Empty>
+    </NoneYet>
   );
 }

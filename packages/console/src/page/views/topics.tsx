@@ -5,7 +5,7 @@ import { count, counted } from "../format.ts";
 import { useLive } from "../live.ts";
 import { replaceAddress } from "../navigation.ts";
 import { State } from "../parts/bar.tsx";
-import { Empty, Loaded } from "../parts/notice.tsx";
+import { Empty, Loaded, NoneYet } from "../parts/notice.tsx";
 import { Pager, pageOffsetIn } from "../parts/pager.tsx";
 import { Search } from "../parts/search.tsx";
 import { type Column, Table } from "../parts/table.tsx";
@@ -115,8 +115,8 @@ function NoTopics({ search, internalCount }: { search: string; internalCount: nu
     );
   }
   return (
-    <Empty title="No topics yet" command="echo hello | chronik produce greetings">
+    <NoneYet noun="topics" command="echo hello | chronik produce greetings">
       Produce a record to create one:
-    </Empty>
+    </NoneYet>
   );
 }

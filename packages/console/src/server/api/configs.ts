@@ -21,8 +21,11 @@ export async function readBrokerConfigs({ cluster }: ApiRequest, [id]: readonly 
   return readConfigs(cluster, Number(id), BROKER, id!);
 }
 
-export function readTopicConfigs(cluster: Cluster, name: string): Promise<ConfigEntry[]> {
-  return readConfigs(cluster, "any", TOPIC, name);
+export async function readTopicConfigs({ cluster, facts }: ApiRequest, name: string): Promise<ConfigEntry[]> {
+  return (await readConfigs(cluster, "any", TOPIC, name)).map((entry) => {
+    const value = entry.source === "topic" ? facts.derivedDefaults[entry.name] : null;
+    return typeof value === "string" ? { inherited: { name: entry.name, value }, ...entry } : entry;
+  });
 }
 
 async function readConfigs(cluster: Cluster, target: Destination, type: number, name: string): Promise<ConfigEntry[]> {

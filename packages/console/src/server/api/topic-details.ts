@@ -1,4 +1,4 @@
-import { ClientError, type Cluster, EARLIEST, keyOf, LATEST, readOffsetGaps } from "@chronik/client";
+import { ClientError, EARLIEST, keyOf, LATEST, readOffsetGaps } from "@chronik/client";
 import { errorCodes, uuidToBase64 } from "@chronik/kafka-protocol";
 import { countOffsets } from "@chronik/kafka-protocol/internal";
 import type { TopicDetails } from "../../api.ts";
@@ -10,10 +10,8 @@ import { lookUpOffsets } from "./offsets.ts";
 const PARTITIONS_MAX = 1000;
 
 /** `GET topics/<name>` */
-export async function readTopic(
-  { cluster, facts, query }: ApiRequest,
-  [name]: readonly string[],
-): Promise<TopicDetails> {
+export async function readTopic(request: ApiRequest, [name]: readonly string[]): Promise<TopicDetails> {
+  const { cluster, facts, query } = request;
   const page = pageIn(query, PARTITIONS_MAX);
   const { topicId, partitions } = await describeTopic(cluster, name!);
   const shown = paginate(partitions, page).map((each) => ({ ...each, topic: name!, partition: each.partitionIndex }));
@@ -21,7 +19,7 @@ export async function readTopic(
     lookUpOffsets(cluster, shown, { timestamp: EARLIEST }),
     lookUpOffsets(cluster, shown, { timestamp: LATEST }),
     readOffsetGaps(cluster, shown),
-    configsUnlessDenied(cluster, name!),
+    configsUnlessDenied(request, name!),
   ]);
   const copiedConfigs = facts.readOnlyTopics?.get(name!);
   return {
@@ -47,11 +45,11 @@ export async function readTopic(
 }
 
 async function configsUnlessDenied(
-  cluster: Cluster,
+  request: ApiRequest,
   name: string,
 ): Promise<Pick<TopicDetails, "configs" | "configsDenied">> {
   try {
-    return { configs: await readTopicConfigs(cluster, name), configsDenied: null };
+    return { configs: await readTopicConfigs(request, name), configsDenied: null };
   } catch (error) {
     const isDenied = error instanceof ClientError && error.kafkaCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
     if (!isDenied) throw error;

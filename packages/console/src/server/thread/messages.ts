@@ -35,6 +35,8 @@ export interface NodeFacts {
   readonly stalledNodes: readonly number[];
   /** The default for topics that do not set their own. */
   readonly minInsyncReplicas: number;
+  /** By topic setting, the defaults that the node can derive from another unit. Kafka reports no synonym for them. */
+  readonly derivedDefaults: Readonly<Record<string, string | null | undefined>>;
   /** Whether the viewer may be allowed to create any topic. Authorized operations cover only existing ones. */
   readonly mayCreateTopics: boolean;
   /** By the name of each mirror topic, the settings that only its source can change. Null without a mirror. */
