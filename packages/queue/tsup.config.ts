@@ -9,6 +9,8 @@ import { licenses } from "../../config/tsup.licenses.ts";
 const BUNDLED = [
   /^(src|\.\.\/(client|common|crc32c|kafka-protocol))\//,
   /\/(sasl-name|scram-crypto)\.ts$/,
+  // The verification of CAs that share a name, which uses only Node.js.
+  /\/credentials\/src\/(chains\/(der|other-paths|path-rules)|stores\/certificates)\.ts$/,
   /\/hysnappy\//,
 ];
 
