@@ -23,7 +23,6 @@ import {
   rejectionOf,
   type Settings,
 } from "./configs.ts";
-import type { Exclusive } from "./exclusive.ts";
 import { COPY_HEADERS, COPY_RECORD, copyHeaders, declareGroup, queuesOf, skipAbortedJobs } from "./group.ts";
 import { type InheritedSettings, inheritSettings } from "./inherited-settings.ts";
 import { hasHadJobs } from "./layout.ts";
@@ -38,16 +37,7 @@ import {
   enableScheduling,
   notVisible,
 } from "./topics.ts";
-
-export interface Use {
-  readonly topic: string;
-  /** Null for a producer that has not named its workers' group. */
-  readonly group: string | null;
-  /** A worker's option. Undefined for a producer, unless it shares that option and it is false. */
-  readonly fromBeginning?: boolean;
-  readonly isWorker?: boolean;
-  readonly exclusive: Exclusive;
-}
+import type { Use } from "./use.ts";
 
 interface Found {
   readonly topic: Settings;

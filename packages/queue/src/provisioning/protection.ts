@@ -8,9 +8,9 @@ import {
   withRetries,
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
-import type { Use } from "./first-use.ts";
 import { DISCARD_RISK, RETENTION_RISK } from "./readiness.ts";
 import { lacksDeadLetters, notVisible } from "./topics.ts";
+import type { Use } from "./use.ts";
 
 export interface Attempt {
   /** Why a step was rejected or could not be tried; null if it has succeeded or was not needed. */

@@ -13,13 +13,15 @@ import { withEventIds } from "./event-ids.ts";
 import { failingInputsOf } from "./failing-inputs.ts";
 import { varyingDataOf } from "./inconclusive.ts";
 import { EXACT } from "./item-text.ts";
+import type { Snapshot } from "./items.ts";
 import { withLinks } from "./links.ts";
-import { digestOf, type Model, modelOf } from "./model.ts";
+import { digestOf, modelOf } from "./model.ts";
 import { noOutput, pollingOf, readWarningsOf, unreadInputOf } from "./no-output.ts";
 import { lagOf, workMsOf } from "./pace.ts";
 import { reusedKeyOf } from "./reused-keys.ts";
+import type { Model } from "./rule.ts";
 import { advanceSequences } from "./sequences.ts";
-import { type Snapshot, withoutIdleRequests } from "./snapshot.ts";
+import { withoutIdleRequests } from "./snapshot.ts";
 
 export interface Context {
   readonly settings: Simulation;

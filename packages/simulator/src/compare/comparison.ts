@@ -16,8 +16,8 @@ import { type Run, runSeed, type Simulation } from "../service/run.ts";
 import type { RunResult, SentRequest } from "../service/types.ts";
 import { type Baseline, type Context, runToRest, stateOf } from "./baseline.ts";
 import { differenceOf, errorOf, hasOnlyChanges } from "./difference.ts";
+import type { Snapshot } from "./items.ts";
 import { haveSameSerials } from "./sequences.ts";
-import type { Snapshot } from "./snapshot.ts";
 
 /** With more failed requests than this, only two of their subsets are tried: all and none. */
 const UNCERTAIN_MAX = 4;

@@ -3,9 +3,10 @@ import { CheckError } from "../service/checks.ts";
 import { differenceOf, errorOf } from "./difference.ts";
 import { varyingDataOf } from "./inconclusive.ts";
 import { EXACT } from "./item-text.ts";
+import type { Collection, Snapshot } from "./items.ts";
 import { withLinks } from "./links.ts";
 import { groupsOf, modelOf } from "./model.ts";
-import { type Collection, fullNamesOf, type Snapshot, without } from "./snapshot.ts";
+import { fullNamesOf, without } from "./snapshot.ts";
 import { fieldsOf, flatten, InputValues } from "./values.ts";
 
 const KNOWN_UUID = "11111111-1111-4111-8111-111111111111";

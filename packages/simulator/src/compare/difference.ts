@@ -4,10 +4,11 @@ import { CheckError } from "../service/checks.ts";
 import { clipped } from "../service/report/text.ts";
 import { withoutKeys } from "./generated-keys.ts";
 import { EXACT, textOf } from "./item-text.ts";
+import type { Collection, Item, Snapshot } from "./items.ts";
 import { wrongLinkOf } from "./links.ts";
-import { groupsOf, lastWriteOf, type Model, type Rule } from "./model.ts";
+import { groupsOf, lastWriteOf } from "./model.ts";
 import { reusedKeyOf } from "./reused-keys.ts";
-import type { Collection, Item, Snapshot } from "./snapshot.ts";
+import type { Model, Rule } from "./rule.ts";
 import { isPosition, plainOf } from "./values.ts";
 
 /** Items that are equal, and how many of them the two runs have. */

@@ -9,8 +9,8 @@ import { contentOf } from "../service/journal.ts";
 import { activitiesOf } from "../service/report/activity.ts";
 import type { Run } from "../service/run.ts";
 import type { TopicRecord } from "../service/types.ts";
-import type { Model, Rule } from "./model.ts";
-import type { Collection, Item, Snapshot } from "./snapshot.ts";
+import type { Collection, Item, Snapshot } from "./items.ts";
+import type { Model, Rule } from "./rule.ts";
 import { NULL, plainOf, UUID, unmaskedOf } from "./values.ts";
 
 /** Returns the model with the event ids that a run without faults shows. */

@@ -11,7 +11,7 @@ import { clipped } from "../service/report/text.ts";
 import type { Run } from "../service/run.ts";
 import type { TopicRecord } from "../service/types.ts";
 import { errorSignOf } from "./error-logs.ts";
-import type { Snapshot } from "./snapshot.ts";
+import type { Snapshot } from "./items.ts";
 import { type InputValues, scalarsOf, UUID } from "./values.ts";
 
 export interface FailingInputs {

@@ -1,5 +1,5 @@
 /** Handles objects whose property names are generated, such as order lines by a random id. */
-import type { Item } from "./snapshot.ts";
+import type { Item } from "./items.ts";
 
 /** Returns the paths of the objects that have no property name in common between two runs, each with a final dot. */
 export function findKeyedObjects(one: readonly Item[], other: readonly Item[]): string[] {

@@ -2,8 +2,8 @@
 import { escapeLine, shellWord } from "@chronik/common";
 import { RunFailure } from "../service/failure.ts";
 import { clipped } from "../service/report/text.ts";
-import type { Model } from "./model.ts";
-import type { Snapshot } from "./snapshot.ts";
+import type { Snapshot } from "./items.ts";
+import type { Model } from "./rule.ts";
 import { isPosition } from "./values.ts";
 
 const TEXT_MAX = 300;

@@ -1,8 +1,8 @@
 /** Writes a row, record or request as a text that is the same for equal items. The texts also appear in reports. */
 import { withoutKey, withoutKeys } from "./generated-keys.ts";
-import type { Relaxation, Rule } from "./model.ts";
+import type { Item } from "./items.ts";
+import type { Relaxation, Rule } from "./rule.ts";
 import { matchTemplate } from "./sequences.ts";
-import type { Item } from "./snapshot.ts";
 import { NULL, type Origin, type Place, STRUCTURES } from "./values.ts";
 import { isKey } from "./varying-fields.ts";
 

@@ -5,23 +5,10 @@
  */
 import { withoutKeys } from "./generated-keys.ts";
 import { textOf } from "./item-text.ts";
-import type { Model, Relaxation } from "./model.ts";
+import type { Snapshot } from "./items.ts";
+import type { Field, Link, Model, Relaxation } from "./rule.ts";
 import { matchTemplate } from "./sequences.ts";
-import type { Snapshot } from "./snapshot.ts";
 import { NULL, plainOf, STRUCTURES, UUID } from "./values.ts";
-
-interface Field {
-  readonly title: string;
-  readonly path: string;
-}
-
-/** A field whose generated ids also occur in another field. */
-export interface Link {
-  readonly source: Field;
-  readonly target: Field;
-  /** Whether every id must occur in the target. For a random id, the text of its item already shows that. */
-  readonly isRequired: boolean;
-}
 
 /** For each id, the texts of the items that have it. */
 type Ids = Map<string, Set<string>>;

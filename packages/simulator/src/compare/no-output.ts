@@ -3,8 +3,8 @@ import { counted, escapeLine, shellWord } from "@chronik/common";
 import { RunFailure } from "../service/failure.ts";
 import { activitiesOf } from "../service/report/activity.ts";
 import type { Run, Simulation } from "../service/run.ts";
+import type { Snapshot } from "./items.ts";
 import { lagOf } from "./pace.ts";
-import type { Snapshot } from "./snapshot.ts";
 
 const NO_OUTPUT =
   "the input has no effect: without any fault, it changes no row, produces no record and sends no request that " +

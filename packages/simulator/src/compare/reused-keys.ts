@@ -1,6 +1,7 @@
 import { clipped } from "../service/report/text.ts";
-import { digestOf, groupsOf, type Rule } from "./model.ts";
-import type { Item } from "./snapshot.ts";
+import type { Item } from "./items.ts";
+import { digestOf, groupsOf } from "./model.ts";
+import type { Rule } from "./rule.ts";
 
 const TEXT_MAX = 300;
 

@@ -5,7 +5,7 @@
  * run has all sequences advanced before its input, and the fields that follow them are generated.
  */
 import type { Engine } from "../service/postgres/engine.ts";
-import type { Snapshot } from "./snapshot.ts";
+import type { Snapshot } from "./items.ts";
 import { plainOf } from "./values.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Finds the numbers that are masked as the current time but are none, such as a balance of 1,700,000,450. */
 import { WALL_START_MS } from "../machine/sim-clock.ts";
-import type { Item } from "./snapshot.ts";
+import type { Item } from "./items.ts";
 import { NULL, plainOf, unmaskedOf } from "./values.ts";
 import { hasIdOrTimeName } from "./varying-fields.ts";
 

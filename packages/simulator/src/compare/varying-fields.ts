@@ -1,5 +1,5 @@
 /** Recognizes the random ids among the fields that vary even between runs without faults. */
-import type { Item } from "./snapshot.ts";
+import type { Item } from "./items.ts";
 import { type InputValues, NULL, plainOf } from "./values.ts";
 
 type Runs = readonly (readonly Item[])[];
