@@ -1,10 +1,12 @@
 import { createHash } from "node:crypto";
+import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { apiVersions, encodeBatch, encodeRequest, errorCodes, produce } from "@chronik/kafka-protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { chronik as run } from "./chronik-in-process.ts";
 import { ChronikProcess, eventually, findBasePort } from "./chronik-process.ts";
 import { KafkaClient } from "./kafka-client.ts";
 
@@ -62,6 +64,21 @@ describe.each([
       .end(Buffer.concat(Array(3000).fill(request)))
       .toArray();
     await eventually("all records", async () => (await client.consumeAll("fast")).length === 3000);
+  });
+
+  it("logs the debug messages of its connections once the log level is lowered", async () => {
+    const configs = (line: string) => run({ brokers: [`127.0.0.1:${port}`] }, `configs ${line} --broker-logger 1`);
+    expect((await configs("describe")).output).toMatch(/^root +brokerLogger +INFO$/m);
+    expect(await configs("set root=LOUD")).toEqual({ code: 1, output: expect.stringContaining("unknown log level") });
+    expect((await configs("set root=DEBUG")).code).toBe(0);
+    const request = encodeRequest({ api: apiVersions, version: 0, correlationId: 7, clientId: "", body: {} });
+    const socket = connect(port, "127.0.0.1");
+    socket.write(Buffer.concat(request));
+    await once(socket, "data");
+    socket.resetAndDestroy();
+    await chronik.prints("DEBUG client connection failed");
+    expect((await configs("describe")).output).toMatch(/^root +brokerLogger +DEBUG$/m);
+    expect((await configs("set root=INFO")).code).toBe(0);
   });
 
   it("responds to a probe that ends its stream after its request", async () => {
