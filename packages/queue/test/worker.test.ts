@@ -256,13 +256,12 @@ it.for([
 
 it("reports a topic that it cannot create, and a group id that a consumer group has", LONG, async () => {
   kafka.failNext("CreateTopics", "TOPIC_AUTHORIZATION_FAILED", { clientId: "misspelled", times: 3 });
-  const { errors } = openWorker("misspelled", () => {}, { brokers, clientId: "misspelled" });
+  const misspelled = openWorker("misspelled", () => {}, { brokers, clientId: "misspelled" }).worker;
+  await expect(misspelled.waitUntilReady()).rejects.toThrow("queue misspelled is not set up, so it has no topic");
   await openQueue("taken", { brokers }).add(1);
   const cluster = new Cluster([{ host: "127.0.0.1", port: kafka.port }]);
   onTestFinished(() => cluster.close());
   await resetOffsets(cluster, "taken", [{ topic: "taken", partition: 0, offset: 0 }], "consumer");
   const { worker } = openWorker("taken", () => {}, { brokers });
   await expect(worker.waitUntilReady()).rejects.toThrow("group taken exists, but is not a share group; use another");
-  await until(() => errors.length > 0);
-  expect(errors[0]).toMatchObject({ message: "topic misspelled does not exist", retriable: true });
 });
