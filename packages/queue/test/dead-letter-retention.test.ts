@@ -1,7 +1,7 @@
 /** @module-tag long */
 
 /** Tests that dead letters stay until they are handled, and then stay handled. */
-import { EARLIEST, findOffsets, removeGroup } from "@chronik/client";
+import { EARLIEST, findOffsets, planOffsetReset, removeGroup } from "@chronik/client";
 import { UnrecoverableError } from "@chronik/queue";
 import { startCluster } from "@chronik/server";
 import { expect, it, onTestFinished } from "vitest";
@@ -60,11 +60,13 @@ it("releases a shared dead-letter topic once each of its queues has discarded al
   await until(async () => (await startAfterWeeks()) === 1);
 });
 
-it("rejects the deletion of a redrive group while its queue exists", async () => {
+it("rejects the deletion and the reset of a redrive group while its queue exists", async () => {
   const kafka = await openNode();
   const queue = await fail("jobs", 1, { brokers: kafka.brokers });
   await queue.discardDeadLetters({ all: true });
   expect((await removeGroup(adminOf(kafka), "jobs:redrive:jobs"))?.message).toContain("they would return");
+  const reset = planOffsetReset(adminOf(kafka), "jobs:redrive:jobs", { topics: [], to: { kind: "start" } });
+  await expect(reset).rejects.toThrow("would revive or dismiss");
   expect(await queue.getDeadLetters()).toEqual([]);
   await kafka.deleteTopic("jobs");
   expect(await removeGroup(adminOf(kafka), "jobs:redrive:jobs")).toBeNull();

@@ -239,6 +239,17 @@ it("fails if it may not create its topic, instead of letting the cluster create 
   await expect(openQueue("jobs", { brokers: kafka.brokers }).add(1)).rejects.toThrow(/it has no topic.*authoriz/i);
 });
 
+it("does not create a queue whose dead-letter topic it may not create", async () => {
+  const kafka = await openNode({ configs: AUTHORIZER });
+  const acl = { principal: "User:ANONYMOUS", patternType: "PREFIXED", host: "*", resourceType: "TOPIC" } as const;
+  const cluster = { ...acl, patternType: "LITERAL", resourceType: "CLUSTER", resourceName: "kafka-cluster" } as const;
+  await addAcls(adminOf(kafka), [
+    { ...acl, resourceName: "dlq.", operation: "ALL", permission: "DENY" },
+    { ...cluster, operation: "ALTER", permission: "ALLOW" },
+  ]);
+  await expect(openQueue("jobs", { brokers: kafka.brokers }).add(1)).rejects.toThrow(/not set up.*dlq\.jobs/);
+});
+
 it("names both topics if a delayed job is denied", async () => {
   const kafka = await openNode({ configs: AUTHORIZER });
   const queue = openQueue("jobs", { brokers: kafka.brokers });

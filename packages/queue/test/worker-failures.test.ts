@@ -145,6 +145,8 @@ it("rejects an existing topic that is compacted only by the cluster's default", 
   await openQueue("chosen", { brokers: node.brokers }).setup();
   await node.createTopic("automatic");
   const queue = openQueue("automatic", { brokers: node.brokers });
+  const { worker } = openWorker("automatic", () => {}, { brokers: node.brokers });
+  await expect(worker.waitUntilReady()).rejects.toThrow("automatic is compacted by the cluster's");
   await expect(queue.add(1)).rejects.toThrow("automatic is compacted by the cluster's");
   await expect(queue.setup()).rejects.toThrow("automatic is compacted by the cluster's");
 });
@@ -168,6 +170,7 @@ it("waits for a broker that does not know the new topic yet", async () => {
 it("rejects a compacted dead-letter topic", async () => {
   await openQueue("plain", { brokers }).setup();
   await kafka.createTopic({ name: "dlq.compacted", configs: { "cleanup.policy": "compact,delete" } });
+  await expect(openQueue("compacted", { brokers }).add(1)).rejects.toThrow("dlq.compacted is compacted");
   await expect(openQueue("compacted", { brokers }).setup()).rejects.toThrow("dlq.compacted is compacted");
 });
 

@@ -26,12 +26,12 @@ export class ChronikNode {
     return this.#assembly.broker;
   }
 
-  /** The node's metrics and traces. */
   /** Undefined until the data directory is open. */
   get clusterId(): string | undefined {
     return this.#assembly.clusterId;
   }
 
+  /** The node's metrics and traces. */
   get telemetry(): NodeTelemetry {
     return this.#assembly.telemetry;
   }

@@ -72,7 +72,7 @@ test("deleting a queue reports the dead letters that could no longer be listed",
   await addLetters(client, ["a", "b", { value: "c", topic: "other" }]);
   const notes = await notesOf(deleteTopicsCommand(["jobs"], preview, output));
   expect(notes.filter((note) => note.includes("dead letter"))).toEqual([
-    "queue jobs also has 2 dead letters of group jobs, which cannot be listed or sent back without the queue",
+    "queue jobs also has 2 dead letters of group jobs, which cannot be listed or sent back without the queue, and then expire",
   ]);
 });
 

@@ -8,7 +8,8 @@ export const QUEUE_TOPIC_CONFIGS = {
       default: false,
       doc:
         "Whether the topic is a job queue, whose retention stops at the oldest unfinished job. If it is not set, " +
-        "the settings of a share group can have the same effect.",
+        "the settings of a share group can have the same effect. On a dead-letter topic, false lets retention delete " +
+        "dead letters that have not been handled.",
     }),
     nodeName: null,
     member: null,

@@ -180,7 +180,7 @@ export { type MapChange, PersistentMap } from "./persistent-map.ts";
 export type { Metadata, ProposalSink } from "./ports.ts";
 export { ProducerIds } from "./producer-ids.ts";
 export { decodeProposal, encodeProposal } from "./proposal-codec.ts";
-export { hasQueueDefaults, keepsJobs, type QueueGroup, queueGroups } from "./queues.ts";
+export { hasQueueDefaults, type QueueGroup, queueGroups } from "./queues.ts";
 export { NO_NODE, nodeIdOf, raftIdOf } from "./raft-id.ts";
 export { INDEX_GAP, mayFollowRecovery } from "./recovery-gap.ts";
 export { replicasOfNode } from "./replicas-of-node.ts";

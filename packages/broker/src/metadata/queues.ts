@@ -55,13 +55,6 @@ export function hasQueueDefaults(image: MetadataImage, topic: TopicImage, groupI
   return isEnabled !== false && listingGroups(image, topic).includes(groupId);
 }
 
-/** Returns whether the group can neither skip nor discard a job of the topic, unless it has chosen to. */
-export function keepsJobs(image: MetadataImage, topic: TopicImage, groupId: string): boolean {
-  if (hasQueueDefaults(image, topic, groupId)) return true;
-  const hasChosen = image.groupConfigs.get(groupId)?.configs.has("errors.deadletterqueue.topic.name") === true;
-  return hasChosen && queueGroups(image, topic).some((group) => group.groupId === groupId);
-}
-
 /** Whether the group has an empty list. */
 function isExcluded({ groupConfigs }: MetadataImage, groupId: string): boolean {
   return groupConfigs.get(groupId)?.configs.get(QUEUE_TOPICS)?.trim() === "";

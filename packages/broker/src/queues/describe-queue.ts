@@ -1,6 +1,6 @@
 import { errorCodes, type ResponseInputOf } from "@chronik/kafka-protocol";
 import { describeQueue } from "@chronik/kafka-protocol/internal";
-import { keepsJobs, queueGroups } from "../metadata/index.ts";
+import { hasQueueDefaults, queueGroups } from "../metadata/index.ts";
 import { findLed, findTopic, type PartitionServices } from "../partitions/index.ts";
 import { duplicatePartitions, type ElementOf, type Handler, handler } from "../requests/index.ts";
 import type { RepeatingJob, Scheduler } from "../schedule/index.ts";
@@ -53,7 +53,7 @@ export function describeQueueHandler(
       const acquiredRecords = groupId === null ? -1 : (delivery.findPartition({ groupId, ...key })?.inFlightCount ?? 0);
       const topic = services.image().topics.get(key.topicId)!;
       const isQueue = queueGroups(services.image(), topic).length > 0;
-      const isUndeclaredGroup = groupId !== null && !keepsJobs(services.image(), topic, groupId);
+      const isUndeclaredGroup = groupId !== null && !hasQueueDefaults(services.image(), topic, groupId);
       const state = { acquiredRecords, scheduler: describeScheduler(name) };
       return {
         partitionIndex,

@@ -1,4 +1,5 @@
 import { deleteGroups, errorCodes, offsetCommit } from "@chronik/kafka-protocol";
+import { parseRedriveGroupId } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
 import { alterShareOffsets, deleteShareOffsets } from "../share/admin-offsets.ts";
@@ -11,7 +12,7 @@ import {
   rejectPastEnd,
 } from "../topics/offset-targets.ts";
 import { EARLIEST, findOffsets, LATEST } from "../topics/offsets.ts";
-import { keyOf, selectPartitions } from "../topics/partitions.ts";
+import { keyOf, selectPartitions, topicExists } from "../topics/partitions.ts";
 import { findDeniedTopic } from "../topics/permissions.ts";
 import { findGroup, type GroupState, unknownGroup } from "./group-description.ts";
 import { type CommittedOffset, commitOffsets, deleteCommitted, type GroupOffset } from "./group-offsets.ts";
@@ -47,6 +48,12 @@ export interface ResetPlan {
  * does not exist, or if the position is past the end of a log.
  */
 export async function planOffsetReset(cluster: Cluster, group: string, reset: OffsetReset): Promise<ResetPlan> {
+  const queue = parseRedriveGroupId(group)?.topic;
+  if (queue !== undefined && (await topicExists(cluster, queue))) {
+    const problem = `group ${group} records which dead letters of queue ${queue} have been handled`;
+    const advice = "use chronik queues redrive or chronik queues discard";
+    throw new ClientError("REFUSED", `${problem}, and a reset would revive or dismiss them; ${advice}`);
+  }
   const { exists, committed } = await findInactiveGroup(cluster, group);
   if (reset.topics.length === 0 && committed.length === 0) {
     throw exists ? new ClientError("REFUSED", `group ${group} has no offsets; specify a topic`) : unknownGroup(group);

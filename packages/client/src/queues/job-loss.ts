@@ -72,7 +72,7 @@ async function describeDead(cluster: Cluster, queue: string): Promise<string[]> 
     const dead = await unlessDenied(countDeadLetters(cluster, queue, group));
     if (dead === null || dead.count === 0) return [];
     return [
-      `queue ${queue} also has ${lettersText(dead, group)}, which cannot be listed or sent back without the queue`,
+      `queue ${queue} also has ${lettersText(dead, group)}, which cannot be listed or sent back without the queue, and then expire`,
     ];
   });
   return (await Promise.all(warnings)).flat();
@@ -105,7 +105,7 @@ function readTopicConfigs(cluster: Cluster, name: string): Promise<Config[] | nu
   });
 }
 
-/** An outcome belongs to one instance of the queue's topic, so creating or restoring the queue does not bring it back. */
+/** An outcome belongs to one instance of the queue's topic, so creating the queue again does not bring it back. */
 async function describeOutcomes(cluster: Cluster, queue: string, deleted: readonly string[]): Promise<string[]> {
   const name = outcomeTopicOf(queue);
   const configs = await readTopicConfigs(cluster, name);
@@ -141,7 +141,9 @@ export async function jobLossOfReset(
 
 /** Returns the warnings for deleting a group, or only its offsets for some topics. */
 export function jobLossOfGroupDeletion(cluster: Cluster, group: string, topics?: readonly string[]): Promise<string[]> {
-  const condition = ", unless the group starts again at the earliest offset before retention deletes them";
+  const condition =
+    ", unless the group starts again at the earliest offset before retention deletes them, " +
+    "which also runs the finished and removed jobs again";
   return forShareGroup(cluster, group, (ownTopics) =>
     (topics ?? ownTopics).map((topic) => describeLoss(cluster, topic, group, ALL, condition)),
   );

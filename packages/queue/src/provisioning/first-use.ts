@@ -14,7 +14,7 @@ import {
   SCHEDULE_TARGET,
 } from "@chronik/kafka-protocol/internal";
 import { scheduleTopicOf } from "../schedule-topic.ts";
-import { checkCompaction } from "./compaction.ts";
+import { checkCompaction, checkDeadLetterCompaction } from "./compaction.ts";
 import {
   configure,
   type NamedResource,
@@ -23,10 +23,18 @@ import {
   rejectionOf,
   type Settings,
 } from "./configs.ts";
-import { COPY_HEADERS, COPY_RECORD, copyHeaders, declareGroup, queuesOf, skipAbortedJobs } from "./group.ts";
+import {
+  COPY_HEADERS,
+  COPY_RECORD,
+  copyHeaders,
+  declareGroup,
+  ISOLATION_LEVEL,
+  queuesOf,
+  skipAbortedJobs,
+} from "./group.ts";
 import { type InheritedSettings, inheritSettings } from "./inherited-settings.ts";
 import { hasHadJobs } from "./layout.ts";
-import { checkProtection } from "./protection.ts";
+import { checkProtection, notSetUp } from "./protection.ts";
 import type { Readiness } from "./readiness.ts";
 import {
   addDeadLetterTopic,
@@ -35,6 +43,7 @@ import {
   checkPrefix,
   declareTopic,
   enableScheduling,
+  lacksDeadLetters,
   notVisible,
 } from "./topics.ts";
 import type { Use } from "./use.ts";
@@ -85,6 +94,8 @@ async function complete(cluster: Cluster, use: Use, found: Found): Promise<Readi
     return { scheduleProblem: null, risks: [] };
   const isNew = found.topic.status === "missing" || errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
   const isHidden = found.topic.status === "denied" && !isNew;
+  if (found.topic.status === "found") await checkCompaction(cluster, topic);
+  if (found.deadLetters?.status === "found") await checkDeadLetterCompaction(cluster, found.deadLetters.name);
   // First, because a worker that is already waiting for the topic fixes the group's start offsets when it appears.
   const startProblem = await rejectionOf(cluster, chooseStart(cluster, use, found));
 
@@ -98,6 +109,9 @@ async function complete(cluster: Cluster, use: Use, found: Found): Promise<Readi
   const deadLetterProblem = canPrepare
     ? await rejectionOf(cluster, prepareDeadLetters(cluster, deadLetters, inherited))
     : null;
+  // Later clients may not read the dead-letter topic of a queue that exists, and would presume that it is in place.
+  if (isNew && deadLetterProblem !== null && !lacksDeadLetters(deadLetterProblem))
+    throw notSetUp(topic, "it has no topics", deadLetterProblem);
   const hasDeadLetters = canPrepare ? deadLetterProblem === null : deadLetters?.own.has(ACCEPTS_DEAD_LETTERS) === true;
   let topicProblem: string | null = `this client lacks DescribeConfigs and AlterConfigs on topic ${topic}`;
   if (!isHidden) {
@@ -120,7 +134,8 @@ async function complete(cluster: Cluster, use: Use, found: Found): Promise<Readi
   }
   const problems = { topic: topicProblem, group: groupProblem, start: startProblem, deadLetters: deadLetterProblem };
   const isOptedOut = found.topic.own.get(QUEUE_ENABLE) === "false";
-  return { scheduleProblem, risks: await checkProtection(cluster, use, { problems, isOptedOut }) };
+  const lacksIsolation = found.group.status === "found" && !found.group.own.has(ISOLATION_LEVEL);
+  return { scheduleProblem, risks: await checkProtection(cluster, use, { problems, isOptedOut, lacksIsolation }) };
 }
 
 async function joinQueue(cluster: Cluster, queue: QueueName): Promise<void> {
@@ -145,7 +160,8 @@ async function chooseStart(cluster: Cluster, { topic, group, fromBeginning }: Us
 async function prepareTopic(cluster: Cluster, topic: string, isNew: boolean, canSchedule: boolean): Promise<void> {
   const outcome = isNew ? await addQueueTopic(cluster, topic, {}, canSchedule) : "existing";
   if (outcome !== "existing") return;
-  await checkCompaction(cluster, topic);
+  // Another client has just created it, perhaps automatically.
+  if (isNew) await checkCompaction(cluster, topic);
   await declareTopic(cluster, topic);
 }
 

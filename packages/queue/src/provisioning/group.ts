@@ -6,7 +6,7 @@ import { configure, isSupported, readGroupConfigs } from "./configs.ts";
 export const COPY_RECORD = "errors.deadletterqueue.copy.record.enable";
 /** Apache Kafka rejects the name. */
 export const COPY_HEADERS = "errors.deadletterqueue.copy.headers.enable";
-const ISOLATION_LEVEL = "share.isolation.level";
+export const ISOLATION_LEVEL = "share.isolation.level";
 
 /** Returns the queues that a group has declared. */
 export function queuesOf(configs: ReadonlyMap<string, string | null | undefined>): string[] {

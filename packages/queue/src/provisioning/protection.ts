@@ -17,6 +17,13 @@ export interface Attempt {
   readonly problems: Readonly<Record<"topic" | "group" | "start" | "deadLetters", string | null>>;
   /** Whether the topic sets `chronik.queue.enable=false`. */
   readonly isOptedOut: boolean;
+  /** Whether the group was seen to have no `share.isolation.level` of its own. */
+  readonly lacksIsolation: boolean;
+}
+
+export function notSetUp(topic: string, consequence: string, cause: string): ClientError {
+  const advice = "grant the permission or fix the cause, or call setup() once as an administrator";
+  return new ClientError("REFUSED", `queue ${topic} is not set up, so ${consequence}: ${cause}; ${advice}`);
 }
 
 /**
@@ -28,12 +35,9 @@ export interface Attempt {
 export async function checkProtection(
   cluster: Cluster,
   use: Use,
-  { problems, isOptedOut }: Attempt,
+  { problems, isOptedOut, lacksIsolation }: Attempt,
 ): Promise<string[]> {
-  const failure = (consequence: string, cause: string) => {
-    const advice = "grant the permission or fix the cause, or call setup() once as an administrator";
-    return new ClientError("REFUSED", `queue ${use.topic} is not set up, so ${consequence}: ${cause}; ${advice}`);
-  };
+  const failure = (consequence: string, cause: string) => notSetUp(use.topic, consequence, cause);
   const leader = await withRetries(async () => {
     const state = await askLeader(cluster, use);
     if (state !== null) return state;
@@ -47,6 +51,8 @@ export async function checkProtection(
   const risks = isKafka ? [...(discards ? [DISCARD_RISK] : []), RETENTION_RISK] : [];
   if (!use.isWorker) return risks;
   if (problems.deadLetters !== null && !discards) throw failure("failed jobs cannot be kept", problems.deadLetters);
+  if (isKafka && lacksIsolation && problems.group !== null)
+    throw failure(`group ${use.group} would run the jobs of aborted transactions`, problems.group);
   if (!isKafka && !isOptedOut) {
     if (leader.isUndeclaredGroup && problems.group !== null)
       throw failure(`group ${use.group} could skip jobs, and discard failed ones`, problems.group);

@@ -1,5 +1,5 @@
 /**
- * All uses of undocumented Node.js TLS internals. Each has a fallback for versions that lack the field, and
+ * This package's uses of undocumented Node.js TLS internals. Each has a fallback for versions that lack the field, and
  * `private-tls.test.ts` reports which are missing.
  */
 import type { Socket } from "node:net";
