@@ -215,6 +215,7 @@ function restoreTopic(point: PointName, logs: readonly FinalLog[], backup: SimBa
     recordsOnly: false,
     configs: Object.entries(all).map(([name, value]) => ({ name, value })),
     dryRun: false,
+    merges: false,
   };
   let isExpired = false;
   world.invariants.deletions.restoring(RESTORED_TOPIC);

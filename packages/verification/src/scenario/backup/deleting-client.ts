@@ -194,6 +194,7 @@ export class DeletingClient {
         recordsOnly: false,
         configs: [],
         dryRun: false,
+        merges: false,
       };
       const body = yield* this.#operate<ResponseInputOf<typeof restoreTopic>>((operations, respond) =>
         operations.restoreTopic(request, respond),
