@@ -3,7 +3,13 @@ groups:
   - name: chronik
     rules:
       - alert: ChronikNodeDown
-        expr: up == 0 and on (job) group by (job) (last_over_time(kafka_server_raft_metrics_current_epoch[1d]))
+        # The metric identifies Chronik's jobs. If all nodes are down, it expires after a day, so the alert itself
+        # identifies the job too.
+        expr: >-
+          up == 0 and on (job) (
+            last_over_time(kafka_server_raft_metrics_current_epoch[1d])
+            or last_over_time(ALERTS{alertname="ChronikNodeDown"}[1d])
+          )
         for: 1m
         labels:
           severity: critical
@@ -45,6 +51,14 @@ groups:
           kind: lostRecords
         annotations:
           summary: "Topics of {{ $labels.job }} that may have lost records: {{ $value }}; run chronik status"
+      - alert: ChronikDataAtRisk
+        expr: >-
+          sum by (job, kind) (chronik_health_problems{kind=~"lostReplica|droppedRecords|failedDirectory|corruptBackup"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Data of {{ $labels.job }} is lost or unreadable ({{ $labels.kind }}); run chronik status"
       - alert: ChronikTooFewReplicas
         expr: sum by (job) (kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m

@@ -98,6 +98,16 @@ describe("deploy/prometheus/alerts.yml", () => {
     expect(unlabeled).toEqual([]);
   });
 
+  it("keeps ChronikNodeDown firing after the last metrics of the cluster have expired", () => {
+    const rule = rules.find((each) => each.startsWith("ChronikNodeDown\n"));
+    expect(rule).toContain('or last_over_time(ALERTS{alertname="ChronikNodeDown"}[1d])');
+  });
+
+  it.each(["lostReplica", "droppedRecords", "failedDirectory", "corruptBackup"])("treats %s as critical", (kind) => {
+    expect(FINDING_DEFINITIONS).toHaveProperty(kind);
+    expect(rules.find((rule) => rule.includes(kind))).toContain("severity: critical");
+  });
+
   it("has an alert for each problem that only a client detects", () => {
     const alerts = {
       nodeDown: "ChronikNodeOut",
