@@ -29,6 +29,9 @@ export interface ConfigFlags extends CommandFlags, ConfirmFlags {
 
 type Setting = Omit<Config, "documentation">;
 
+/** Names that look like the log level. As a setting, a broker would store them like any unknown name, to no effect. */
+const LOG_LEVEL_NAME = /^(root|log(ging)?[._-]?level|log4j2?\.root.*)$/i;
+
 const COLUMNS: Columns<Setting> = {
   NAME: ({ name }) => name,
   SOURCE: ({ source }) => source,
@@ -52,6 +55,11 @@ export async function setConfigsCommand(pairs: readonly string[], flags: ConfigF
   const changes = [...new Map(given.map((change) => [change.name, change])).values()];
   if (changes.length === 0) throw new UsageError("specify the settings as name=value, or with --file");
   const names = changes.map(({ name }) => name);
+  const level = names.find((name) => LOG_LEVEL_NAME.test(name));
+  if (level !== undefined && (flags.broker !== undefined || flags.cluster)) {
+    const example = `chronik configs set --broker-logger ${flags.broker ?? "<node>"} root=DEBUG`;
+    throw new UsageError(`${level} is not a broker setting; change a node's log level as in ${example}`);
+  }
   return withResource(flags, async (cluster, resource) => {
     const what = `${names.join(", ")} of ${configResourceName(resource)}`;
     if (flags.dryRun) {
