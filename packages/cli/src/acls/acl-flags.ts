@@ -67,10 +67,10 @@ export function aclsToCreate(flags: AclFlags): Acl[] {
   }
   for (const host of flags.host) checkHost(host);
   for (const resource of resources) checkResource(resource, operationsOn(resource.resourceType, flags));
-  const impossible = flags.deny && resources.find(namesNoTopic);
+  const impossible = resources.find(namesNoTopic);
   if (impossible) {
     const advice = "a name has only letters, digits, ., _ and -; repeat --topic for several";
-    throw new UsageError(`denying topic "${impossible.resourceName}" would have no effect: ${advice}`);
+    throw new UsageError(`an ACL for topic "${impossible.resourceName}" would have no effect: ${advice}`);
   }
   const permission = flags.deny ? "DENY" : "ALLOW";
   const hosts = flags.host.length > 0 ? flags.host : [WILDCARD];
