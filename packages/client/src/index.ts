@@ -208,7 +208,7 @@ export {
   type TopicPartition,
   topicExists,
 } from "./topics/partitions.ts";
-export { findDeniedTopic } from "./topics/permissions.ts";
+export { findDeniedTopic, readTopicOperations } from "./topics/permissions.ts";
 export * from "./topics/protection.ts";
 export { type ReplicaSizes, readReplicaSizes, readReplicasOn } from "./topics/replica-sizes.ts";
 export { addTopics, removeTopics } from "./topics/topic-changes.ts";

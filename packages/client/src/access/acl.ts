@@ -61,6 +61,18 @@ export const ACL_OPERATIONS_BY_RESOURCE: Readonly<Record<AclResourceType, readon
   USER: ["CREATE_TOKENS", "DESCRIBE_TOKENS"],
 };
 
+/** Returns false only if the client is known to lack the permission. */
+export type May = (operation: AclOperation) => boolean;
+
+/**
+ * Decodes the authorized operations of a response.
+ *
+ * @param bits Negative if the broker has not reported them, as for a topic that does not exist.
+ */
+export function operationsIn(bits: number): May {
+  return (operation) => bits < 0 || (bits & (1 << ACL_OPERATIONS[operation])) !== 0;
+}
+
 /** Returns a string that identifies an ACL, and sorts by principal and then by resource. */
 export function aclKey(acl: Acl): string {
   const { principal, resourceType, resourceName, patternType, permission, operation, host } = acl;

@@ -1,6 +1,23 @@
 import { errorCodes, metadata } from "@chronik/kafka-protocol";
-import { ACL_OPERATIONS } from "../access/acl.ts";
+import { type May, operationsIn } from "../access/acl.ts";
 import { type Cluster, withRetries } from "../cluster.ts";
+
+/**
+ * Returns what the client may do with each of the topics, by name.
+ *
+ * @throws ClientError
+ */
+export async function readTopicOperations(cluster: Cluster, names: readonly string[]): Promise<Map<string, May>> {
+  const topics = names.map((name) => ({ name }));
+  const body = { topics, allowAutoTopicCreation: false, includeTopicAuthorizedOperations: true };
+  const response = await cluster.request("any", metadata, body);
+  return new Map(
+    response.topics.map(({ name, errorCode, topicAuthorizedOperations }): [string, May] => {
+      if (errorCode === errorCodes.NONE) return [name!, operationsIn(topicAuthorizedOperations)];
+      return [name!, () => errorCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED];
+    }),
+  );
+}
 
 /**
  * Returns the first of the topics on which the client lacks a permission, or null. For an action of several steps,
@@ -13,14 +30,6 @@ export async function findDeniedTopic(
   names: readonly string[],
   operation: "READ" | "WRITE",
 ): Promise<string | null> {
-  const topics = names.map((name) => ({ name }));
-  const body = { topics, allowAutoTopicCreation: false, includeTopicAuthorizedOperations: true };
-  const response = await withRetries(() => cluster.request("any", metadata, body));
-  // The value is negative if the broker does not report it.
-  const denied = response.topics.find(
-    ({ errorCode, topicAuthorizedOperations: operations }) =>
-      errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED ||
-      (errorCode === errorCodes.NONE && operations >= 0 && (operations & (1 << ACL_OPERATIONS[operation])) === 0),
-  );
-  return denied?.name ?? null;
+  const operations = await withRetries(() => readTopicOperations(cluster, names));
+  return operations.entries().find(([, may]) => !may(operation))?.[0] ?? null;
 }

@@ -1,8 +1,15 @@
-import { ClientError, type Cluster, findDeadLetterTopic, type QueueName, scheduleTopicOf } from "@chronik/client";
+import {
+  ClientError,
+  type Cluster,
+  findDeadLetterTopic,
+  type May,
+  type QueueName,
+  scheduleTopicOf,
+} from "@chronik/client";
 import { redriveGroupId } from "@chronik/kafka-protocol/internal";
 import type { Permission, Permissions } from "../../api.ts";
 import type { ApiRequest } from "./api-request.ts";
-import { clusterOperations, groupOperations, type May, topicOperations } from "./authorized-operations.ts";
+import { clusterOperations, groupOperations, topicOperations } from "./authorized-operations.ts";
 import { isDenial } from "./failure.ts";
 
 type Verdicts = Partial<Record<Permission, boolean>>;
