@@ -1,6 +1,7 @@
 import { Cluster, drainQueue, findJob, jobIdRelease, listJobs, RecordSender, removeJob } from "@chronik/client";
 import { UNTIL_FINISHED_MS } from "@chronik/kafka-protocol/internal";
-import { expect, test, vi } from "vitest";
+import { Kafka, logLevel } from "kafkajs";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ShareMember } from "../share-member.ts";
 import {
   addLetters,
@@ -38,6 +39,26 @@ test("removes a waiting job of one group before any worker has started, and neve
   const member = await ShareMember.join(client, "jobs", "jobs");
   await member.acquire(3);
   expect(await valuesByPage(client, { state: "active" })).toEqual([["a", "b", "d"]]);
+});
+
+test("lists and removes the jobs that wait behind an open transaction", { tags: ["long"] }, async () => {
+  const { client, kafka, sender, waiting } = await openWithJobs("a");
+  const other = new Kafka({ brokers: kafka.brokers, logLevel: logLevel.NOTHING });
+  const producer = other.producer({ transactionalId: "other", idempotent: true, maxInFlightRequests: 1 });
+  await producer.connect();
+  onTestFinished(() => producer.disconnect());
+  const transaction = await producer.transaction();
+  await transaction.send({ topic: "jobs", messages: [{ value: "T" }] });
+  for (const value of "bc") await sender.send(recordOf({ value }));
+  expect(await waiting()).toBe("aTbc");
+  expect(await findJob(client, JOBS, "0:2")).toMatchObject({ state: "waiting" });
+  expect(await removeJob(client, JOBS, "0:2")).toBe(true);
+  expect(await waiting()).toBe("aTc");
+  expect(await drainQueue(client, JOBS)).toEqual({ removed: 3 });
+  await sender.send(recordOf({ value: "d" }));
+  await transaction.abort();
+  await (await ShareMember.join(client, "jobs", "jobs")).acquire(1);
+  expect([await valuesByPage(client, { state: "active" }), await waiting()]).toEqual([[["d"]], ""]);
 });
 
 test("does not remove an active job, but one that was released", async () => {

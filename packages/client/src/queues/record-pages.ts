@@ -30,6 +30,8 @@ export interface PageSource extends TopicPartition {
   readonly timeoutMs: number;
   /** Default: `read_committed`. */
   readonly isolation?: IsolationLevel;
+  /** Whether to continue with `read_uncommitted` at the first open transaction, instead of stopping there. */
+  readonly passesOpenTransactions?: boolean;
 }
 
 type PartitionResponse = FetchResponse["responses"][number]["partitions"][number];
@@ -58,8 +60,9 @@ export async function* readRecordPages(
 ): AsyncGenerator<RecordPage> {
   const { end, timeoutMs } = source;
   let emptyResponses = 0;
+  let reading = source;
   for (let offset = skip(from); offset < end;) {
-    const { fetched, isThrottled } = await withRetries(() => fetchFrom(cluster, source, offset), { timeoutMs });
+    const { fetched, isThrottled } = await withRetries(() => fetchFrom(cluster, reading, offset), { timeoutMs });
     if (fetched.errorCode === errorCodes.OFFSET_OUT_OF_RANGE) {
       const query = { timestamp: EARLIEST, isolation: "read_uncommitted" } as const;
       const starts = await withRetries(() => readOffsets(cluster, [source], query), { timeoutMs });
@@ -76,6 +79,9 @@ export async function* readRecordPages(
       // Decompression is synchronous, and the console's other requests share the thread.
       await setImmediate();
     }
+    const { lastStableOffset = -1, highWatermark = -1 } = fetched;
+    const isBlocked = lastStableOffset >= 0 && lastStableOffset < highWatermark && offset >= lastStableOffset;
+    if (isBlocked && source.passesOpenTransactions) reading = { ...source, isolation: "read_uncommitted" };
   }
 }
 

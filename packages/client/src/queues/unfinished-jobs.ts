@@ -61,7 +61,7 @@ export async function fillWithUnfinishedJobs(
   return null;
 }
 
-/** The records are read as the group reads them: by default, without those of open and aborted transactions. */
+/** The records are read as the group reads them: by default, without those of aborted transactions. */
 export async function findSources(cluster: Cluster, { topic, group }: QueueName): Promise<Source[]> {
   const [partitions, configs] = await Promise.all([
     findPartitions(cluster, topic),
@@ -93,7 +93,10 @@ export function readUnfinished(cluster: Cluster, source: TopicPartition & QueueN
   return requireSupport(`read the waiting and active jobs of ${topic}`, reading);
 }
 
-/** Yields the records in the ranges, except for the retries of other groups. */
+/**
+ * Yields the records in the ranges, except for the retries of other groups. The jobs after an open transaction will run
+ * once it ends, so from its first record on, all records count as jobs, even uncommitted ones.
+ */
 export async function* readJobs(
   cluster: Cluster,
   source: Source,
@@ -103,7 +106,8 @@ export async function* readJobs(
   const { topic, group } = source;
   const end = (ranges.at(-1)?.lastOffset ?? -1) + 1;
   const skip = (offset: number) => Math.max(offset, rangeFrom(ranges, offset)?.firstOffset ?? end);
-  const pages = readRecordPages(cluster, { ...source, end, timeoutMs: INSPECTION_TIMEOUT_MS }, from, skip);
+  const log = { ...source, end, timeoutMs: INSPECTION_TIMEOUT_MS, passesOpenTransactions: true };
+  const pages = readRecordPages(cluster, log, from, skip);
   for await (const { records, nextOffset } of pages) {
     const jobs = records
       .map((record) => ({ record, range: rangeFrom(ranges, record.offset)! }))
