@@ -171,3 +171,20 @@ it("needs a permission to hide outcomes only if the job keeps one or the outcome
   await expect(queue.add(1, { jobId: "late" })).rejects.toThrow("job late of jobs was added, but an earlier outcome");
   expect(await queue.getJobCounts()).toMatchObject({ delayed: 4 });
 });
+
+it("does not confuse the deduplicated jobs of a deleted schedule topic with those of the next", async () => {
+  const kafka = await openNode();
+  const queue = openQueue<string>("jobs", { brokers: kafka.brokers });
+  const options = { deduplication: { id: "sync" }, keepOutcome: true };
+  const earlier = await queue.add("earlier", options);
+  await kafka.untilRecords("jobs", 1);
+  await kafka.deleteTopic("jobs.scheduled");
+  const later = await queue.add("later", { ...options, delay: HOUR });
+  expect(later.id).not.toBe(earlier.id);
+  const { completed } = openWorker<string>("jobs", ({ data }) => data, { brokers: kafka.brokers });
+  await until(() => completed.length === 1);
+  expect(await queue.add("duplicate", options)).toMatchObject({ id: later.id, deduplicated: true });
+  const waiting = queue.waitUntilFinished(later);
+  await queue.promote(later.id);
+  expect([await waiting, await queue.waitUntilFinished(earlier)]).toEqual(["later", "earlier"]);
+});

@@ -90,7 +90,8 @@ export class Decisions {
     const current = this.#holder(dedupId);
     if (current === null) {
       const untilMs = ttlMs === 0 ? UNTIL_FINISHED_MS : nowMs + ttlMs;
-      return this.#countJob() ?? this.#storeHolder(request, { dedupId, generation: offset, untilMs });
+      const generation = this.#context.state.holders.generationAt(offset);
+      return this.#countJob() ?? this.#storeHolder(request, { dedupId, generation, untilMs });
     }
     const jobId = formatDedupJobId(current);
     const holder = request.isExtending && ttlMs > 0 ? { ...current, untilMs: nowMs + ttlMs } : current;

@@ -32,8 +32,9 @@ export function reportsIn(
  */
 function likelyOutcome(request: ScheduleRequest & { kind: "dedupJob" }, offset: number, holders: DedupHolders): string {
   const { dedupId, isReplacing } = request;
-  const generation = Math.min(offset, holders.get(dedupId)?.generation ?? offset);
-  const outcome = generation === offset || isReplacing ? DEDUP_OUTCOMES.added : DEDUP_OUTCOMES.ignored;
+  const own = holders.generationAt(offset);
+  const generation = Math.min(own, holders.get(dedupId)?.generation ?? own);
+  const outcome = generation === own || isReplacing ? DEDUP_OUTCOMES.added : DEDUP_OUTCOMES.ignored;
   return `${outcome} ${formatDedupJobId({ generation, dedupId })}`;
 }
 

@@ -16,6 +16,7 @@ import {
 import type { RequestContext } from "../ports.ts";
 import { authorOf } from "./authors.ts";
 import { CRON_RECORDS_MAX, convertBatch } from "./convert-batch.ts";
+import { generationBaseOf } from "./dedup-holders.ts";
 import { DedupSweep } from "./dedup-sweep.ts";
 import { DelayedLister, type Listing } from "./delayed-lister.ts";
 import { Dispatcher } from "./dispatcher.ts";
@@ -152,6 +153,9 @@ export class SchedulePartition {
     const { ports, config } = this.#services;
     const target = this.#target();
     const targetBytesMax = typeof target === "string" ? Infinity : partitionConfig(config, target).maxMessageBytes;
+    const isUpgraded = this.#services.image().featureLevel >= LEVELS.safeDefaults;
+    // An older leader would continue with plain offsets, which are lower.
+    if (isUpgraded) this.#state.holders.raiseBase(generationBaseOf(partition.key.topicId));
     const conversion = convertBatch(batch, {
       state: this.#state,
       author: authorOf(this.#services, context),
@@ -161,7 +165,7 @@ export class SchedulePartition {
       bytesMax: Math.min(partition.config.maxMessageBytes, targetBytesMax),
       jobsMax: this.#jobsMax(),
       targetProblem: typeof target === "string" ? target : null,
-      keepsCancellations: this.#services.image().featureLevel >= LEVELS.safeDefaults,
+      keepsCancellations: isUpgraded,
       admitsCron: (count) => this.#admitsCron(count),
     });
     if (conversion.kind === "refused") return conversion;

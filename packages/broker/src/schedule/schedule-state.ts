@@ -128,7 +128,7 @@ export class ScheduleState {
       this.outbox = value && (decodeValue(value) as StoredOutbox);
       return;
     }
-    const alias = this.#applyJobId(key, value) || this.#applyHeldJobId(key, value);
+    const alias = this.#applyJobId(offset, key, value) || this.#applyHeldJobId(key, value);
     const words = this.#hash.hash(key);
     if (this.#repeating.size > 0) this.#repeating.delete(this.index.get(words)?.offset ?? -1);
     this.held.delete(words);
@@ -143,7 +143,7 @@ export class ScheduleState {
   };
 
   /** Updates the holders. Returns the alias that links a retry, or a holder's record, to the id of its job; else 0. */
-  #applyJobId(key: Uint8Array, value: Uint8Array | null): number {
+  #applyJobId(offset: number, key: Uint8Array, value: Uint8Array | null): number {
     const isHolder = startsWith(key, HOLDER_KEY);
     if (!isHolder && !startsWith(key, DEDUP_JOB_KEY) && !startsWith(key, RETRY_KEY)) return 0;
     const stored = value && decodeValue(value);
@@ -159,8 +159,8 @@ export class ScheduleState {
       if (holder !== undefined) this.postpone(holder, this.#batchMs);
       // A job that still waits holds the id by its own record, which may have been extended since.
       if (!isHolder || this.find(encodeKey(KEYS.job(jobId))) === undefined) this.holders.delete(job);
-    } else if (isHolder) this.holders.set(job, stored.dueMs);
-    else if (stored.type === TYPES.job && stored.dedupUntilMs > 0) this.holders.set(job, stored.dedupUntilMs);
+    } else if (isHolder) this.holders.set(job, stored.dueMs, offset);
+    else if (stored.type === TYPES.job && stored.dedupUntilMs > 0) this.holders.set(job, stored.dedupUntilMs, offset);
     return this.#aliasOf(jobId);
   }
 

@@ -51,7 +51,10 @@ export const IGNORED_RECORD = "ignored";
 /** The message of that entry for a record with `dedupId` is one of these words, a space, and the id of the job. */
 export const DEDUP_OUTCOMES = { added: "added", ignored: IGNORED_RECORD } as const;
 
-/** A job that the broker has named after its deduplication id. The generation is the offset of its first record. */
+/**
+ * A job that the broker has named after its deduplication id. The generation is the offset of its first record, plus a
+ * number that differs for each instance of the schedule topic.
+ */
 export interface DedupJobId {
   readonly generation: number;
   readonly dedupId: string;

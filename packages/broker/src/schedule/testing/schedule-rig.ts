@@ -34,7 +34,7 @@ export function start({ schedule = {}, target = {}, partitions = 1, node = {} as
     return result!;
   };
   create("jobs", { ...SOURCE, ...target }, partitions);
-  create("jobs.scheduled", { ...SCHEDULE, ...schedule });
+  const { topicId } = create("jobs.scheduled", { ...SCHEDULE, ...schedule });
   /** The other fields of a record are headers, without their prefix. */
   const send = (list: Fields[], { topic = "jobs.scheduled", ...batch }: Batch = {}) => {
     const records = list.map(({ key = null, value = null, own = [], ...fields }) => {
@@ -66,6 +66,7 @@ export function start({ schedule = {}, target = {}, partitions = 1, node = {} as
   return {
     sim,
     client,
+    topicId,
     create,
     send,
     delivered,
