@@ -1,6 +1,17 @@
-import { ClientError, withDeadline } from "@chronik/client";
+import { ClientError, type Cluster, withDeadline } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
+import { ZERO_UUID } from "@chronik/kafka-protocol";
 import type { Readiness } from "./provisioning/index.ts";
+
+/** The result of a first use or of `setup`, and the instance of the topic to which it applies. */
+export interface PreparedQueue extends Readiness {
+  readonly topicId: string;
+}
+
+/** Returns `ZERO_UUID` if the topic is missing or may not be described. */
+export async function readTopicId(cluster: Cluster, topic: string): Promise<string> {
+  return (await cluster.describe([topic])).topics[0]?.topicId ?? ZERO_UUID;
+}
 
 interface Waiter {
   readonly expiresAtMs: number;
@@ -16,13 +27,13 @@ const REPEAT_INTERVAL_MS = 30_000;
 /** Holds back a queue's writes until the queue has been created and declared. After a failure, the next one retries. */
 export class FirstWrite {
   /** Null until the queue has been prepared. */
-  readiness: Readiness | null = null;
-  readonly #prepare: () => Promise<Readiness>;
+  readiness: PreparedQueue | null = null;
+  readonly #prepare: () => Promise<PreparedQueue>;
   readonly #deadlineMs: number;
   #waiters: Waiter[] = [];
   #preparedAtMs = 0;
 
-  constructor(prepare: () => Promise<Readiness>, deadlineMs: number) {
+  constructor(prepare: () => Promise<PreparedQueue>, deadlineMs: number) {
     this.#prepare = prepare;
     this.#deadlineMs = deadlineMs;
   }
@@ -51,8 +62,13 @@ export class FirstWrite {
     return this.after(() => Promise.resolve());
   }
 
+  /** Repeats the first use if it was for another topic with this name. The new one may not be declared as a queue. */
+  async repeatUnlessFor(topicId: string): Promise<void> {
+    if (this.readiness?.topicId !== topicId) await this.repeat();
+  }
+
   /** Records the result of `setup`, which makes the first use unnecessary. */
-  adopt(readiness: Readiness): void {
+  adopt(readiness: PreparedQueue): void {
     if (this.readiness === null && this.#waiters.length > 0) return;
     this.readiness = readiness;
     this.#preparedAtMs = nodeClock.monotonicMs();

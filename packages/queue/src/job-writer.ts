@@ -9,7 +9,7 @@ import {
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { QueueError } from "./errors.ts";
-import type { FirstWrite } from "./first-write.ts";
+import { type FirstWrite, readTopicId } from "./first-write.ts";
 import { type JobRecord, memoryOf } from "./job-record.ts";
 import { linkProblem, readScheduleLink, type ScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { Compression } from "./types.ts";
@@ -65,7 +65,8 @@ export class JobWriter {
     const limits = { deadlineMs, bufferBytes: Number.POSITIVE_INFINITY };
     // Automatic creation would replace a deleted queue with an ordinary topic, whose retention loses jobs.
     const onMissingTopic = () => options.firstWrite.repeat();
-    this.#immediate = new RecordSender(cluster, topic, compression, { ...limits, onMissingTopic });
+    const checkTopicId = (topicId: string) => options.firstWrite.repeatUnlessFor(topicId);
+    this.#immediate = new RecordSender(cluster, topic, compression, { ...limits, onMissingTopic, checkTopicId });
     this.#scheduled = new RecordSender(cluster, scheduleTopicOf(topic), compression, {
       ...limits,
       createsTopic: false,
@@ -147,10 +148,12 @@ export class JobWriter {
 
   /** @param recreatesTopic Whether to create a deleted topic again. After a write, that would hide the deletion. */
   async #requireLink(feature: string, recreatesTopic = false): Promise<void> {
-    const { firstWrite } = this.#options;
+    const { firstWrite, deadlineMs } = this.#options;
     let link = await this.#link.get();
-    if (recreatesTopic && lacksTopic(link) && !firstWrite.readiness?.scheduleProblem) {
-      await firstWrite.repeat();
+    if (recreatesTopic && linkProblem(this.#topic, link) !== null && !firstWrite.readiness?.scheduleProblem) {
+      if (lacksTopic(link)) await firstWrite.repeat();
+      else
+        await firstWrite.repeatUnlessFor(await withDeadline(deadlineMs, () => readTopicId(this.#cluster, this.#topic)));
       link = await this.#link.get();
     }
     this.#checkLink(feature, link);

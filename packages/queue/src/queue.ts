@@ -12,7 +12,7 @@ import {
 } from "./arguments.ts";
 import { checkName, connect, publicError, withBrokersAdvice } from "./connect.ts";
 import { QueueError } from "./errors.ts";
-import { FirstWrite } from "./first-write.ts";
+import { FirstWrite, type PreparedQueue, readTopicId } from "./first-write.ts";
 import type {
   DeadLetter,
   DeadLetterOptions,
@@ -176,8 +176,9 @@ export class Queue<Data = unknown, Result = unknown> {
       const apply = () => this.#exclusive(() => setUp(this.#cluster, this.topic, checked));
       const readiness = await withDeadline(this.#timeoutMs, apply);
       this.#warnOfRisks(readiness);
+      const topicId = await withDeadline(this.#timeoutMs, () => readTopicId(this.#cluster, this.topic));
       // Otherwise the first write still has to declare the queue's own group.
-      if (!this.#hasGroup || checked.group === this.#group) this.#firstWrite.adopt(readiness);
+      if (!this.#hasGroup || checked.group === this.#group) this.#firstWrite.adopt({ ...readiness, topicId });
     });
   }
 
@@ -602,11 +603,11 @@ export class Queue<Data = unknown, Result = unknown> {
     this.#disconnected.abort();
   }
 
-  async #prepare(): Promise<Readiness> {
+  async #prepare(): Promise<PreparedQueue> {
     const use = { topic: this.topic, group: this.#hasGroup ? this.#group : null, exclusive: this.#exclusive };
     const readiness = await prepareQueue(this.#cluster, this.#skipsExisting ? { ...use, fromBeginning: false } : use);
     this.#warnOfRisks(readiness);
-    return readiness;
+    return { ...readiness, topicId: await readTopicId(this.#cluster, this.topic) };
   }
 
   /** The first use declares the queue's own group, for which no job is waiting before that. */

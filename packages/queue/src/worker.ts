@@ -10,7 +10,9 @@ import {
   type Delivery,
   isRetriableError,
   pause,
+  readQueueState,
   ShareConsumer,
+  withRetries,
 } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
@@ -89,6 +91,8 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
   readonly #readyWaiters: { resolve(): void; reject(error: Error): void }[] = [];
   readonly #pauseWaiters: (() => void)[] = [];
   #consumer: ShareConsumer | null = null;
+  /** Null until the consumer has found the topic. */
+  #topicId: string | null = null;
   #concurrency = 1;
   /** The jobs that wait for the schedule topic or the outcome topic. They use no slot. */
   readonly #held = new Set<Delivery>();
@@ -260,6 +264,11 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
       onDelivery: (delivery) => this.#origin.runInAsyncScope(this.#startJob, this, delivery),
       onError: (error) => this.#onError(error),
       onAssignment: () => this.#onJoined(),
+      onTopicId: (topicId) => {
+        const isReplaced = (this.#topicId ?? topicId) !== topicId;
+        this.#topicId = topicId;
+        if (isReplaced) void this.#prepareAgain(cluster, use, topicId);
+      },
     });
     this.#updateCapacity();
   }
@@ -275,6 +284,23 @@ export class Worker<Data = unknown, Result = unknown> extends EventEmitter<Worke
         if (signal.aborted) return;
         if (!isRetriableError(error)) throw error;
         await pause(backoff.fail(error), signal);
+      }
+    }
+  }
+
+  /** Repeats the first use for a topic that has replaced the queue's. Meanwhile, the worker runs the jobs that it gets. */
+  async #prepareAgain(cluster: Cluster, use: Use, topicId: string): Promise<void> {
+    const { signal } = this.#stopping;
+    const first = { topic: this.topic, partition: 0 };
+    while (!signal.aborted && this.#topicId === topicId) {
+      try {
+        const [state] = await withRetries(() => readQueueState(cluster, [first], { shareGroupId: this.group }));
+        // A restored topic is already declared, and a first use could take the names of those that are restored next.
+        if (!state!.isQueue || state!.isUndeclaredGroup) await this.#prepare(cluster, use);
+        return;
+      } catch (error) {
+        if (!signal.aborted) this.#reportOnce(publicError(error));
+        await pause(REPEAT_INTERVAL_MS, signal);
       }
     }
   }

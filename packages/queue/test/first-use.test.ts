@@ -1,7 +1,7 @@
 /** @module-tag long */
 
 /** Tests what a queue or a worker creates and declares without `setup`. */
-import { type AclOperation, addAcls, Cluster } from "@chronik/client";
+import { type AclOperation, addAcls, Cluster, changeConfigs } from "@chronik/client";
 import { UnrecoverableError } from "@chronik/queue";
 import { type RunningNode, startCluster } from "@chronik/server";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -231,6 +231,49 @@ it.for([
   await queue.add("second", options);
   expect(await ownConfigs(kafka, "topic", "jobs")).toMatchObject({ [ENABLE]: "true" });
   await kafka.untilRecords("jobs", 1);
+});
+
+it.for([
+  ["a running queue", {}, true],
+  ["a running queue with a delayed job", { delay: 1 }, true],
+  ["a queue that has only been set up", {}, false],
+] as const)("declares an ordinary topic that has replaced that of %s", async ([, options, hasAdded]) => {
+  const kafka = await openNode();
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await (hasAdded ? queue.add("first") : queue.setup());
+  await kafka.deleteTopic("jobs");
+  await kafka.createTopic("jobs");
+  await queue.add("second", options);
+  expect(await ownConfigs(kafka, "topic", "jobs")).toMatchObject({ [ENABLE]: "true" });
+  await kafka.untilRecords("jobs", 1);
+});
+
+it.for([
+  ["replaced", /its jobs could be skipped, or deleted before they run/],
+  ["deleted", /it has no topic/],
+] as const)("fails with the error of the first use if it may not set up its %s topic", async ([change, message]) => {
+  const kafka = await openNode({ configs: AUTHORIZER });
+  const queue = openQueue("jobs", { brokers: kafka.brokers });
+  await queue.add("first");
+  await kafka.deleteTopic("jobs");
+  if (change === "replaced") await kafka.createTopic("jobs");
+  await allowOnly(kafka, "READ", "WRITE");
+  const failure = { retriable: false, message: expect.stringMatching(message) };
+  await expect(queue.add("second")).rejects.toMatchObject(failure);
+  await expect(queue.add("third")).rejects.toMatchObject(failure);
+  if (change === "replaced") expect(await kafka.records("jobs")).toEqual([]);
+});
+
+it("lets a running worker report that it may not declare an ordinary topic that has replaced its own", async () => {
+  const kafka = await openNode({ configs: AUTHORIZER });
+  const { worker, errors } = openWorker("jobs", () => {}, { brokers: kafka.brokers });
+  await worker.waitUntilReady();
+  await changeConfigs(adminOf(kafka), { type: "group", name: "jobs" }, [{ name: TOPICS, value: "" }]);
+  await allowOnly(kafka, "READ", "CREATE", "DELETE");
+  await kafka.deleteTopic("jobs");
+  await kafka.createTopic("jobs");
+  await until(() => errors.length > 0 && errors.at(-1)!.message.includes("is not set up"));
+  expect(errors.at(-1)).toMatchObject({ retriable: false });
 });
 
 it("fails if it may not create its topic, instead of letting the cluster create an ordinary one", async () => {

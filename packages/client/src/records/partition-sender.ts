@@ -13,6 +13,12 @@ export interface SenderContext {
   readonly encoder: BatchEncoder;
   /** Returns a producer id other than `used`, without retries. */
   producerId(used: ProducerId | null): Promise<ProducerId>;
+  /**
+   * Returns the id of the topic to write to, or `ZERO_UUID` for any topic with the name.
+   *
+   * @throws If the topic is missing or replaced, and the sender may not continue.
+   */
+  topicId(): string;
   /** Called after each retriable failure. */
   onFailure(): void;
   /** Whether a partition existed and had a leader at the last lookup. */
@@ -103,7 +109,7 @@ export class PartitionSender implements RecordHolder {
         const { topic, partition } = this.#target;
         throw new ClientError("REFUSED", `topic ${topic} was deleted, and the new one has no partition ${partition}`);
       }
-      const { baseOffset, reports } = await write.attempt();
+      const { baseOffset, reports } = await write.attempt(this.#context.topicId());
       this.#sequence = (this.#sequence! + entries.length) % 2 ** 31;
       this.lastFailure = null;
       const { partition } = this.#target;

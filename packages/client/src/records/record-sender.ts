@@ -18,8 +18,16 @@ export interface RecordSenderOptions {
   readonly deadlineMs?: number | undefined;
   /** Whether the cluster may create the topic automatically if it is missing. Default true. */
   readonly createsTopic?: boolean | undefined;
-  /** Awaited if the topic is missing, before the cluster may create it automatically. */
+  /**
+   * Awaited if the topic is missing, before the cluster may create it automatically. An error that is not retriable
+   * fails the waiting records.
+   */
   readonly onMissingTopic?: (() => Promise<void>) | undefined;
+  /**
+   * Awaited after each lookup, with errors as for `onMissingTopic`. The sender writes only to the topic id that this
+   * function has last accepted, and so never to a topic that has replaced it unnoticed.
+   */
+  readonly checkTopicId?: ((topicId: string) => Promise<void>) | undefined;
 }
 
 interface Layout {
@@ -44,6 +52,11 @@ export class RecordSender {
   readonly #topic: string;
   readonly #createsTopic: boolean;
   readonly #onMissingTopic: RecordSenderOptions["onMissingTopic"];
+  readonly #checkTopicId: RecordSenderOptions["checkTopicId"];
+  /** `ZERO_UUID` without `checkTopicId`. */
+  #acceptedTopicId: string = ZERO_UUID;
+  /** With either callback, the permanent error of the last lookup. It also fails the records that have a partition. */
+  #rejection: { readonly error: unknown } | null = null;
   readonly #context: SenderContext;
   readonly #partitions: PartitionSender[] = [];
   /** The records that wait for the layout. */
@@ -62,11 +75,16 @@ export class RecordSender {
     this.#topic = topic;
     this.#createsTopic = createsTopic;
     this.#onMissingTopic = options.onMissingTopic;
+    this.#checkTopicId = options.checkTopicId;
     this.#context = {
       cluster,
       buffer: new SendBuffer(topic, bufferBytes, deadlineMs),
       encoder: batchEncoder(compression),
       producerId: (used) => this.#producerId(used),
+      topicId: () => {
+        if (this.#rejection !== null) throw this.#rejection.error;
+        return this.#acceptedTopicId;
+      },
       // The topic may have been deleted, or the partition may have lost its leader.
       onFailure: () => this.#refreshLayout(SUSPECT_AGE_MS_MAX),
       isOnline: (partition) => this.#layout?.online.includes(partition) ?? true,
@@ -123,7 +141,12 @@ export class RecordSender {
     do {
       try {
         const layout = await this.#readLayout();
+        if (this.#checkTopicId !== undefined) {
+          await this.#checkTopicId(layout.topicId);
+          this.#acceptedTopicId = layout.topicId;
+        }
         if (!isOlder(layout, this.#layout)) this.#layout = layout;
+        this.#rejection = null;
         lookup.lastFailure = null;
         for (const entry of lookup.waiting) this.#route(entry);
         lookup.waiting.clear();
@@ -131,6 +154,7 @@ export class RecordSender {
         if (isRetriableError(error)) lookup.lastFailure = error as ClientError;
         else {
           this.#layout = null;
+          if (this.#onMissingTopic ?? this.#checkTopicId) this.#rejection = { error };
           for (const entry of lookup.waiting) this.#context.buffer.reject(entry, error);
         }
         if (lookup.waiting.size > 0) await new Promise((resolve) => setTimeout(resolve, LOOKUP_RETRY_MS));
@@ -151,6 +175,7 @@ export class RecordSender {
     if (topic?.errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) await this.#onMissingTopic?.();
     // Waits for a new topic, or explains the error.
     const partitions = await awaitPartitions(cluster, this.#topic, this.#createsTopic);
+    if (this.#checkTopicId !== undefined) return this.#readLayout();
     return { topicId: ZERO_UUID, count: partitions.length, online: partitions.map(({ partition }) => partition) };
   }
 

@@ -1,5 +1,5 @@
 /** The requests of an idempotent producer. */
-import { errorCodes, initProducerId, produce } from "@chronik/kafka-protocol";
+import { errorCodes, initProducerId, produce, ZERO_UUID } from "@chronik/kafka-protocol";
 import { DEDUP_OUTCOMES } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import { type Cluster, isRetriableError, withDeadline } from "../cluster.ts";
@@ -59,22 +59,26 @@ export class BatchWrite {
     this.#encoded = encoded;
   }
 
-  /** Sends the batch to the partition's leader once. @throws ClientError */
-  async attempt(): Promise<WrittenBatch> {
+  /**
+   * Sends the batch to the partition's leader once.
+   *
+   * @param topicId If it is given and the broker supports ids, another topic with the same name rejects the batch.
+   * @throws ClientError
+   */
+  async attempt(topicId: string = ZERO_UUID): Promise<WrittenBatch> {
     const cluster = this.#cluster;
     const target = this.#target;
     const wasUncertain = this.mayBeWritten;
     const leader = target.leader ?? [...(await findLeaders(cluster, [target])).keys()][0]!;
     target.leader = null;
     const connection = await cluster.connectionTo(leader);
-    const body = {
-      acks: -1,
-      timeoutMs: REPLICATION_MS_MAX,
-      topicData: [{ name: target.topic, partitionData: [{ index: target.partition, records: this.#encoded }] }],
-    };
+    const partitionData = [{ index: target.partition, records: this.#encoded }];
+    const topicData = [{ name: target.topic, topicId, partitionData }];
+    const body = { acks: -1, timeoutMs: REPLICATION_MS_MAX, topicData };
     this.mayBeWritten = true;
     // Version 13 and later use topic ids instead of names.
-    const response = await connection.request(produce, body, { versionMax: 12, timeoutMs: RESPONSE_MS_MAX });
+    const versionMax = topicId === ZERO_UUID ? 12 : 13;
+    const response = await connection.request(produce, body, { versionMax, timeoutMs: RESPONSE_MS_MAX });
     const { errorCode, errorMessage, baseOffset, recordErrors } = response.responses[0]!.partitionResponses[0]!;
     if (errorCode === errorCodes.NONE || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER) {
       target.leader = leader;
@@ -126,7 +130,8 @@ function parseReport(message: string | null): RecordReport {
 /** Whether a broker returns this error only for a batch that it has not appended, or has deleted with its topic. */
 function precedesAppend({ code, kafkaCode }: ClientError): boolean {
   if (code === "REFUSED") return kafkaCode !== errorCodes.UNKNOWN_SERVER_ERROR;
-  return kafkaCode === errorCodes.NOT_ENOUGH_REPLICAS || kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+  const isUnknown = kafkaCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION || kafkaCode === errorCodes.UNKNOWN_TOPIC_ID;
+  return isUnknown || kafkaCode === errorCodes.NOT_ENOUGH_REPLICAS;
 }
 
 /** Retries the same batch until it is acknowledged, and returns its base offset. */

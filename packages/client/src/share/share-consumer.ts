@@ -35,6 +35,8 @@ export interface ShareConsumerOptions {
   readonly onError: (error: Error) => void;
   /** Receives the number of assigned partitions after joining the group, and after every change. */
   readonly onAssignment?: (partitionCount: number) => void;
+  /** Receives the id of each subscribed topic that exists, after every refresh of the metadata. */
+  readonly onTopicId?: (topicId: string) => void;
 }
 
 const IDLE_WAIT_MS = 500;
@@ -82,7 +84,7 @@ export class ShareConsumer {
     };
     this.#options = options;
     this.#capacity = options.capacity;
-    this.#leaders = new LeaderTracker(cluster, { topics, signal, onError, onUpdate: () => this.#distribute() });
+    this.#leaders = new LeaderTracker(cluster, { topics, signal, onError, onUpdate: () => this.#onMetadata() });
     this.#member = new ShareMember(cluster, { group, topics, onError, onAssignment: (ids) => this.#assign(ids) });
     this.#host = {
       cluster,
@@ -160,6 +162,13 @@ export class ShareConsumer {
       this.#host.onError(new ClientError("NOT_NOW", message, { cause }));
     });
     this.destroy();
+  }
+
+  #onMetadata(): void {
+    this.#distribute();
+    for (const { partition, topicId } of this.#leaders.partitions.values()) {
+      if (partition === 0) this.#options.onTopicId?.(topicId);
+    }
   }
 
   #assign(ids: ReadonlySet<string>): void {
