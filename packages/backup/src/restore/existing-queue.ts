@@ -7,7 +7,7 @@ import type { BackupNode } from "../node.ts";
 import { attempt } from "../task-errors.ts";
 import { requireUnambiguousTopic } from "./ambiguity.ts";
 import { type FoundTopic, findTopic } from "./find-topic.ts";
-import { findCopyToMerge } from "./queue-copies.ts";
+import { deletedCopyAdvice, findCopyToMerge } from "./queue-copies.ts";
 import { nameInUse } from "./topic-advice.ts";
 import { type Companions, findCompanions } from "./topic-companions.ts";
 import { continues, isDeleted } from "./topic-lineage.ts";
@@ -36,9 +36,11 @@ export function* searchExistingQueue(node: BackupNode, request: RestoreTopicRequ
   yield* requireUnambiguousTopic(node, main, request.atMs);
   const { companions, warnings } = yield* findCompanions(node, request, main);
   if (copy !== null) return { companions: [copy, ...companions], warnings };
-  if (companions.length > 0) return { companions, warnings };
+  const restored = `topic ${existing.name} exists, and has already been restored`;
+  const merged = isMissing ? `${restored}: ${deletedCopyAdvice(deleted)}` : null;
+  if (companions.length > 0) return { companions, warnings: merged === null ? warnings : [merged, ...warnings] };
   if (deleted === null || !isQueue(deleted)) throw inUse;
-  throw rejected(`topic ${existing.name} exists, and has already been restored`);
+  throw rejected(merged ?? restored);
 }
 
 function isQueue({ image, topic }: FoundTopic): boolean {
