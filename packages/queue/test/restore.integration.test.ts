@@ -276,6 +276,67 @@ test("a merge that has failed continues when the command is repeated", async ({ 
   expect(runs.counts).toEqual(ONCE_EACH);
 });
 
+test.for(["emails", "audit"])("a queue that never had a group is merged for group %s", async (group, { bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const queue = openQueue<string>("emails", { brokers: kafka.brokers, group });
+  await queue.add("old");
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  await queue.add("new");
+  if (group !== "emails") await queue.setup({ group });
+  expect(await succeed(kafka, "restore --topic emails")).toContain("1 waiting job,");
+  const { jobs } = await queue.getJobs({ state: "waiting" });
+  expect(jobs.map(({ data }) => data).sort()).toEqual(["new", "old"]);
+});
+
+test("after a merge of an earlier state, the error gives the command that recovers the rest", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const { brokers } = kafka;
+  const queue = openQueue<string>("emails", { brokers });
+  await queue.setup();
+  await queue.add("early");
+  await backUp(kafka);
+  const { time } = JSON.parse(await succeed(kafka, "restore --topic emails --as copy --dry-run --json"));
+  await queue.add("late");
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  await queue.add("new");
+  const [deletedAt] = await deletionTimes(kafka, "emails", 1);
+  expect(await succeed(kafka, `restore --topic emails --at ${time}`)).toContain("1 waiting job,");
+
+  const recovery = `restore --topic emails --at ${deletedAt} --as emails-recovered`;
+  for (const options of ["", ` --at ${time}`, ` --at ${deletedAt}`]) {
+    const again = await chronik(kafka, `restore --topic emails${options}`);
+    expect(again).toEqual({ code: 1, output: expect.stringContaining(`chronik ${recovery}`) });
+    expect(again.output).toMatch(/its copy emails\.restored-[\da-f]{8} was deleted/);
+  }
+  await succeed(kafka, recovery);
+  const { jobs } = await openQueue("emails-recovered", { brokers, group: "emails" }).getJobs({ state: "waiting" });
+  expect(jobs.map(({ data }) => data).sort()).toEqual(["early", "late"]);
+});
+
+test("a merge whose copy was deleted by hand gives the command that recovers the jobs", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const { brokers } = kafka;
+  const queue = openQueue<string>("emails", { brokers });
+  await queue.setup();
+  await queue.add("waiting");
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  await openQueue("emails", { brokers }).setup();
+  await succeed(kafka, "topics alter emails --config max.message.bytes=70 --yes");
+  expect(await chronik(kafka, "restore --topic emails")).toMatchObject({ code: 1 });
+  const { topics } = await adminOf(kafka).describe(null);
+  const copy = topics.map(({ name }) => name!).find((name) => /^emails\.restored-\w+$/.test(name))!;
+  await kafka.deleteTopic(copy);
+
+  // The other copies are still merged, so the first run warns, and the second one fails.
+  const output = await succeed(kafka, "restore --topic emails");
+  const advice = new RegExp(`its copy ${copy} was deleted.*chronik (restore .* --as emails-recovered)`);
+  expect(output).toMatch(advice);
+  expect(await chronik(kafka, "restore --topic emails")).toEqual({ code: 1, output: expect.stringMatching(advice) });
+  await succeed(kafka, advice.exec(output)![1]!);
+  const { jobs } = await openQueue("emails-recovered", { brokers, group: "emails" }).getJobs({ state: "waiting" });
+  expect(jobs.map(({ data }) => data)).toEqual(["waiting"]);
+});
+
 test("a queue that another Kafka client has re-created as a plain topic becomes a queue again", async ({ bucket }) => {
   const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
   const runs = new Runs();

@@ -22,7 +22,11 @@ type Ranges = Awaited<ReturnType<typeof readRanges>>;
 /** Returns the number of jobs. */
 export async function mergeWaitingJobs(merge: Merge, copy: Copy): Promise<number> {
   const { cluster, schedule } = merge;
-  const groups = (await findQueues(cluster)).filter(({ topic }) => topic === copy.topic).map(({ group }) => group);
+  const queues = await findQueues(cluster);
+  const groups = queues.filter(({ topic }) => topic === copy.topic).map(({ group }) => group);
+  // If the deleted queue never had a group, its copy is listed with one of its own name, which has finished no job. Any
+  // other group would start at the end of the copy, so that all jobs would be left out.
+  const unreadGroup = queues.find(({ topic, group }) => topic === copy.name && group === copy.name)?.group;
   const write = writerOf(cluster, copy.topic);
   const writeScheduled = schedule && writerOf(cluster, schedule.topic);
   const rangesByPartition = new Map<string, Ranges[]>();
@@ -30,7 +34,7 @@ export async function mergeWaitingJobs(merge: Merge, copy: Copy): Promise<number
   for await (const { records, nextOffset, ...key } of readTopic(cluster, copy.name)) {
     const ranges =
       rangesByPartition.get(keyOf(key)) ??
-      (await Promise.all(groups.map((group) => readRanges(cluster, { ...key, group }))));
+      (await Promise.all(groups.map((group) => readRanges(cluster, { ...key, group: unreadGroup ?? group }))));
     rangesByPartition.set(keyOf(key), ranges);
     const jobs: DecodedRecord[] = [];
     const holders: DecodedRecord[] = [];
