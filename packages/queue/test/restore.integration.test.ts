@@ -259,6 +259,19 @@ test("a queue is merged into the one that running clients have re-created", asyn
   expect((await queue.getDeadLetters()).map(({ data }) => data)).toEqual(["bad-kept"]);
 });
 
+test("a merge keeps a job whose deduplication id the re-created queue has used too", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const queue = openQueue<string>("emails", { brokers: kafka.brokers });
+  const options = { deduplication: { id: "sync" }, delay: DAY_MS };
+  await queue.add("earlier", options);
+  await succeed(kafka, "backup now");
+  for (const topic of TOPICS) await kafka.deleteTopic(topic);
+  await queue.add("later", options);
+  expect(await succeed(kafka, "restore --topic emails")).not.toContain("left out");
+  const { jobs } = await queue.getJobs({ state: "delayed" });
+  expect(jobs.map(({ data }) => data).sort()).toEqual(["earlier", "later"]);
+});
+
 test("a merge that has failed continues when the command is repeated", async ({ bucket }) => {
   const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
   const runs = new Runs();

@@ -76,8 +76,8 @@ export function idPrefixOf({ name }: Copy): string {
 }
 
 /**
- * Returns the id that a job has in the re-created queue. Positions and the ids of deduplicated jobs are made of offsets,
- * which a re-created topic uses again for other jobs, so they get a prefix.
+ * Returns the id that a job has in the re-created queue. Positions, and the ids that release 0.5 gave to deduplicated
+ * jobs, are made of offsets that a re-created topic uses again for other jobs. Both kinds of id therefore get a prefix.
  */
 export function restoredIdOf({ jobs, schedule }: Merge, id: string): string {
   const origin = POSITION.test(id) ? jobs : parseDedupJobId(id) === null ? undefined : schedule;
