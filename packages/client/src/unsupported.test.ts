@@ -23,7 +23,7 @@ it("the state of a queue on Apache Kafka is only its log start offset", async ()
   const { node, client } = await startKafka();
   node.handlers.set(listOffsets, () => ({ topics: [{ name: "jobs", partitions: [{ offset: 3 }] }] }));
   expect(await readQueueState(client, [{ topic: "jobs", partition: 0 }], {})).toEqual([
-    { topic: "jobs", partition: 0, logStartOffset: 3, state: null, isQueue: false },
+    { topic: "jobs", partition: 0, logStartOffset: 3, state: null, isQueue: false, isUndeclaredGroup: false },
   ]);
 });
 
