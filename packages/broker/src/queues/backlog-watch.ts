@@ -115,13 +115,20 @@ export class BacklogWatch implements RetentionLimits {
     // Otherwise each idle queue of an earlier release would read the groups of all others, at every check.
     const isLikely = ({ groupId, role }: QueueGroup) => role !== "possible" || !image().topicIdByName.has(groupId);
     const groups = all.filter((group) => isOfInterest(group) || (!isServed && isLikely(group)));
+    const { leader } = partition.image;
+    const leadsAll = image()
+      .topics.get(key.topicId)
+      ?.partitions.every((each) => each.leader === leader);
+    const partialOn = leadsAll ? null : leader;
     const countFrom = (offset: number) => countOffsets(partition.image.restoreGaps, offset, highWatermark);
     progress.positions(key, groups, (positions) => {
       const backlogs = (positions ?? []).flatMap(({ groupId, startOffset, finishedCount }): QueueBacklog | [] => {
         const count = Math.min(countFrom(startOffset) - finishedCount, countFrom(partition.startOffset));
         const isRetained = groupId === retainedFor && startOffset <= retained!.startOffset;
         const state = isPaused(groupId) ? "paused" : hasWorkers(groupId) ? "working" : "unattended";
-        return count > 0 && (isRetained || state !== "working") ? { topic, groupId, count, state, isRetained } : [];
+        return count > 0 && (isRetained || state !== "working")
+          ? { topic, groupId, count, partialOn, state, isRetained }
+          : [];
       });
       if (!isServed && positions !== null && backlogs.length === 0) this.#finishedAt.set(partition, highWatermark);
       done(backlogs);

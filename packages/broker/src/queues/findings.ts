@@ -7,6 +7,8 @@ export interface QueueBacklog {
   readonly topic: string;
   readonly groupId: string;
   readonly count: number;
+  /** This node, if others lead partitions of the queue too and report their own counts. */
+  readonly partialOn: number | null;
   readonly state: "unattended" | "paused" | "working";
   /** Whether retention would have deleted one of them. */
   readonly isRetained: boolean;
@@ -17,8 +19,9 @@ const STATES = { unattended: "and no workers", paused: "and is paused", working:
 /**
  * A backlog is only a note at first, because workers may run now and then. Past its retention, it can fill the disk.
  */
-export function describeBacklog({ topic, groupId, count, state, isRetained }: QueueBacklog): Finding {
-  const jobs = `${count} unfinished ${count === 1 ? "job" : "jobs"}`;
+export function describeBacklog({ topic, groupId, count, partialOn, state, isRetained }: QueueBacklog): Finding {
+  const where = partialOn === null ? "" : ` in the partitions that node ${partialOn} leads,`;
+  const jobs = `${count} unfinished ${count === 1 ? "job" : "jobs"}${where}`;
   const retention = isRetained ? "; they are kept beyond the topic's retention, and use disk space" : "";
   const advice = {
     unattended:
