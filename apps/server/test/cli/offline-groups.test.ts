@@ -32,7 +32,11 @@ test("does not report a group as absent or caught up because a partition is offl
   await vi.waitFor(async () => expect(await status()).toContain("billing (2)"), WAIT);
 
   await kafka.nodes[leader - 1]!.stop();
-  await vi.waitFor(async () => expect(await status()).toMatch(/offline \(orders-0\).*groups: +unavailable/s), WAIT);
+  await vi.waitFor(
+    async () =>
+      expect(await status()).toMatch(/offline \(orders-0\).*groups: +unavailable .* of orders has no leader/s),
+    WAIT,
+  );
   await vi.waitFor(async () => {
     const described = await textOf((output) => describeGroupsCommand(["billing"], flags, output));
     expect(described).toContain("lag 0 without the unavailable or deleted partitions");

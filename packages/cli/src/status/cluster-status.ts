@@ -20,6 +20,8 @@ export interface ClusterStatus {
   readonly partitions: PartitionsStatus;
   /** Groups with committed offsets or subscriptions, or null if they could not be read. */
   readonly groups: readonly GroupLag[] | null;
+  /** Why the groups could not be read. */
+  readonly groupsError?: string;
   /** Null if the server reports no feature level, or it could not be read. */
   readonly features: FeaturesStatus | null;
 }

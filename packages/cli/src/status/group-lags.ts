@@ -16,28 +16,31 @@ import {
   within,
 } from "@chronik/client";
 import { errorCodes, offsetFetch } from "@chronik/kafka-protocol";
-import type { GroupLag } from "./cluster-status.ts";
+import type { ClusterStatus } from "./cluster-status.ts";
 
 interface Group extends GroupPositions {
   readonly group: string;
 }
 
+type GroupsStatus = Pick<ClusterStatus, "groups" | "groupsError">;
+
 const TIMEOUT_MS = 5000;
 
 /**
- * Returns each group's lag, largest first. Returns null if a request fails, for example during a leader change, or if
- * a partition that is offline or being restored hides groups or lag. Health does not depend on lag.
+ * Returns each group's lag, largest first. Returns the reason instead if a request fails, for example during a leader
+ * change, or if a partition that is offline or being restored hides groups or lag. Health does not depend on lag.
  */
 export async function readGroupLags(
   cluster: Cluster,
   nodes: readonly number[],
   partitions: readonly ReplicatedPartition[],
-): Promise<readonly GroupLag[] | null> {
+): Promise<GroupsStatus> {
   const offline = new Set(partitions.filter(({ leader }) => leader === null).map(({ topic }) => topic));
-  if (offline.has(OFFSETS_TOPIC)) return null;
+  if (offline.has(OFFSETS_TOPIC)) return hiddenBy(OFFSETS_TOPIC);
   try {
     const groups = (await within(TIMEOUT_MS, Promise.all(nodes.map((node) => readGroupsOn(cluster, node))))).flat();
-    if (groups.some((group) => consumedTopics(group).some((topic) => offline.has(topic)))) return null;
+    const unreadable = groups.flatMap(consumedTopics).find((topic) => offline.has(topic));
+    if (unreadable !== undefined) return hiddenBy(unreadable);
     const found = await within(
       TIMEOUT_MS,
       readLags(
@@ -52,11 +55,15 @@ export async function readGroupLags(
         ? []
         : [{ group: groups[index]!.group, lag: own.reduce((sum, { lag }) => sum + (lag ?? 0), 0) }];
     });
-    return lags.sort((a, b) => b.lag - a.lag || (a.group < b.group ? -1 : 1));
+    return { groups: lags.sort((a, b) => b.lag - a.lag || (a.group < b.group ? -1 : 1)) };
   } catch (error) {
-    if (error instanceof ClientError) return null;
+    if (error instanceof ClientError) return { groups: null, groupsError: error.message };
     throw error;
   }
+}
+
+function hiddenBy(topic: string): GroupsStatus {
+  return { groups: null, groupsError: `a partition of ${topic} has no leader` };
 }
 
 /** Reads the offsets and subscriptions of the groups that a node coordinates and that the client may describe. */

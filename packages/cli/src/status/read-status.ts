@@ -77,7 +77,9 @@ async function readOnce(cluster: Cluster, connectionArgs: readonly string[]): Pr
       ...((quorum === null || described.mayBeOutdated) && { mayBeOutdated: true as const }),
       ...((hidden.length > 0 || safety.findings.some(isHiddenOutOfSync)) && { hasHiddenTopics: true as const }),
     },
-    groups: responsive.length < up.length ? null : await readGroupLags(cluster, up, all),
+    ...(responsive.length < up.length
+      ? { groups: null, groupsError: "a node did not respond" }
+      : await readGroupLags(cluster, up, all)),
     features,
   };
 }

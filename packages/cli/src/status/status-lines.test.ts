@@ -40,3 +40,8 @@ test("warns of disks that are filling up, also with --watch", () => {
   expect(diskLine(0, true).text).toBe("FILLING UP on node 1, 2; least free space on node 1: 5 bytes (5%)");
   expect(diskLine(0, true).changeKey).not.toBe(diskLine(0).changeKey);
 });
+
+test("prints why the groups are unavailable", () => {
+  const lines = statusLines({ ...statusOf(0), groups: null, groupsError: "a partition of logs has no leader" });
+  expect(lines.find(({ title }) => title === "groups")!.text).toBe("unavailable (a partition of logs has no leader)");
+});

@@ -141,8 +141,8 @@ function disksText(nodes: readonly NodeStatus[]): string {
   return `${state}; least free space on node ${least.nodeId}: ${formatBytes(least.freeBytes)} (${percent}%)`;
 }
 
-function groupsText({ groups, partitions }: ClusterStatus): string {
-  if (groups === null) return "unavailable";
+function groupsText({ groups, groupsError, partitions }: ClusterStatus): string {
+  if (groups === null) return groupsError === undefined ? "unavailable" : `unavailable (${groupsError})`;
   const late = groups.filter(({ lag }) => lag > 0);
   const count = `${groups.length || "none"}${partitions.hasHiddenTopics ? " visible" : ""}`;
   if (late.length === 0) return groups.length === 0 ? count : `${count}, no lag`;
