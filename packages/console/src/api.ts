@@ -256,6 +256,8 @@ export interface ConfigEntry {
 export interface RecordList {
   /** Changes when the topic is deleted and created again. */
   readonly topicId: string;
+  /** The start and end offsets that the partitions had when they were read. */
+  readonly ranges: readonly { readonly partition: number; readonly startOffset: string; readonly endOffset: string }[];
   /** Merged by timestamp, with each partition in the order of its offsets. */
   readonly records: readonly RecordView[];
   /** The next offset of each partition. Offsets are decimal strings, because they can exceed a JavaScript number. */

@@ -59,7 +59,7 @@ test("recovers without a reload when a failed node comes back", async () => {
   const { page, mock } = await visit("#/topics");
   await page.getByRole("link", { name: "orders" }).waitFor();
   mock.state.isBroken = true;
-  await page.getByText("The node is stopping. Showing the last known data.").waitFor();
+  await page.getByText(/The node is stopping\. Showing the last known data, read at /).waitFor();
   expect(await page.getByRole("link", { name: "orders" }).isVisible()).toBe(true);
   mock.state.isBroken = false;
   await page.getByText("Showing the last known data").waitFor({ state: "detached" });

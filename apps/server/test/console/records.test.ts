@@ -67,6 +67,7 @@ test("lists the newest records first, and pages back to the start and forward to
   const first = await list("paged", "?limit=40");
   expect(valuesOf(first)).toEqual(range(60, 100));
   expect(first).toMatchObject({ isAtEnd: false, next: { 0: "34", 1: "33", 2: "33" }, partitionsRead: 3 });
+  expect(first.ranges).toMatchObject([0, 1, 2].map((partition) => ({ partition, startOffset: "0" })));
   expect(first).not.toHaveProperty("partitionsWithNewer");
   const second = await list("paged", `?limit=40&cursor=${first.older}`);
   expect(valuesOf(second)).toEqual(range(20, 60));

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from "preact/hooks";
 import { asRequestError, RequestError, requestJson } from "./request.ts";
 
 /** Recent responses, so that navigating back renders immediately. */
-const cache = new Map<string, unknown>();
+const cache = new Map<string, Reading<unknown>>();
 const CACHE_SIZE_MAX = 40;
 const LATE_MS = 10_000;
 /** The window event that is dispatched when the node responds with 401. */
@@ -11,6 +11,8 @@ export const SIGNED_OUT = "chronik-signed-out";
 export interface Live<T> {
   /** The last successful response. Kept while the next request is pending or has failed. */
   readonly data: T | undefined;
+  /** When `data` was requested. */
+  readonly readAtMs: number | undefined;
   readonly error: RequestError | undefined;
   /** Whether `data` belongs to a previous path and the current one is still loading. */
   readonly isOld: boolean;
@@ -20,9 +22,14 @@ export interface Live<T> {
 /** A custom reader, for paged responses. Must be a stable function, or every render refetches. */
 type Read<T> = (path: string, options: { readonly signal: AbortSignal }) => Promise<T>;
 
+interface Reading<T> {
+  readonly data: T;
+  readonly readAtMs: number;
+}
+
 interface Known<T> {
   readonly path: string;
-  readonly data?: T;
+  readonly reading?: Reading<T>;
   readonly error?: RequestError;
 }
 
@@ -46,9 +53,10 @@ export function useLive<T>(path: string, everyMs: number | null = null, read: Re
       };
       const timer = everyMs === null ? undefined : setTimeout(late, LATE_MS);
       try {
-        const data = await read(path, { signal });
-        remember(path, data);
-        setKnown({ path, data });
+        const readAtMs = Date.now();
+        const reading = { data: await read(path, { signal }), readAtMs };
+        remember(path, reading);
+        setKnown({ path, reading });
       } catch (error) {
         if (signal.aborted) return;
         const failure = asRequestError(error);
@@ -60,9 +68,9 @@ export function useLive<T>(path: string, everyMs: number | null = null, read: Re
     });
   }, [path, everyMs, round, read]);
 
-  const current = (known.path === path ? known.data : undefined) ?? (cache.get(path) as T | undefined);
-  const data = current ?? known.data;
-  return { data, error: known.error, isOld: current === undefined && data !== undefined, reload };
+  const current = (known.path === path ? known.reading : undefined) ?? (cache.get(path) as Reading<T> | undefined);
+  const { data, readAtMs } = current ?? known.reading ?? {};
+  return { data, readAtMs, error: known.error, isOld: current === undefined && data !== undefined, reload };
 }
 
 /**
@@ -94,9 +102,9 @@ export function repeat(everyMs: number | null, read: (signal: AbortSignal) => Pr
   };
 }
 
-function remember(path: string, data: unknown): void {
+function remember(path: string, reading: Reading<unknown>): void {
   cache.delete(path);
-  cache.set(path, data);
+  cache.set(path, reading);
   for (const oldest of cache.keys()) {
     if (cache.size <= CACHE_SIZE_MAX) break;
     cache.delete(oldest);

@@ -1,5 +1,5 @@
 import type { RecordList, RecordView } from "../../src/api.ts";
-import { type MockTopic, recordAt } from "./topics.ts";
+import { detailsOf, type MockTopic, recordAt } from "./topics.ts";
 
 /** Returns a page of records by timestamp, as a node would. */
 export function listRecords(topic: MockTopic, written: readonly RecordView[], query: URLSearchParams): RecordList {
@@ -17,8 +17,15 @@ export function listRecords(topic: MockTopic, written: readonly RecordView[], qu
   const end = isForward ? Math.min(sorted.length, begin + limit) : Number(position ?? sorted.length);
   const part = sorted.slice(begin, end);
   const search = query.get("search");
+  const { topicId, partitions } = detailsOf(topic, Number(query.get("partition")), query.has("partition") ? 1 : 100);
+  const ranges = partitions.map(({ partition }) => ({
+    partition,
+    startOffset: "0",
+    endOffset: `${topic.recordCount}`,
+  }));
   return {
-    topicId: "AAAAAAAAAAAAAAAAAAAAAQ",
+    topicId,
+    ranges,
     records: search === null ? part : part.filter((record) => JSON.stringify(record).includes(search)),
     next: {},
     scanned: part.length,

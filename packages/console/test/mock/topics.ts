@@ -123,7 +123,7 @@ export function detailsOf(topic: MockTopic, offset: number, limit: number): Topi
   const end = Math.min(topic.partitionCount, offset + limit);
   return {
     name: topic.name,
-    topicId: "Vc6gD2cQTjKz0Vt0yq1e3A",
+    topicId: "AAAAAAAAAAAAAAAAAAAAAQ",
     partitionCount: topic.partitionCount,
     partitions: Array.from({ length: Math.max(0, end - offset) }, (_, index) => {
       const partition = offset + index;

@@ -130,6 +130,9 @@ function ResetDialog({ group, path }: { group: GroupDetails; path: string }) {
         </label>
       )}
       <FormError message={problem ?? (preview.failure && inLocalTime(preview.failure, to))} />
+      {to !== null && preview.offsets === undefined && preview.failure === undefined && (
+        <p role="status">Loading the preview…</p>
+      )}
       {preview.notes?.map((sentence) => (
         <p key={sentence} role="status">
           Note: {visible(inLocalTime(sentence, to))}.

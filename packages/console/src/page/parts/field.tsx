@@ -23,7 +23,10 @@ export function Field({ label, value, onChange, problemOf, type = "text", placeh
     setText(value);
     setProblem(null);
   }, [value]);
+  const renderedAt = location.hash;
   const commit = (entered: string) => {
+    // Back removes the input, which fires its change event. Committing then would restore the address that was left.
+    if (location.hash !== renderedAt) return;
     const found = problemOf?.(entered) ?? null;
     setProblem(found);
     if (found === null) onChange(entered);

@@ -1,5 +1,6 @@
 import { type ComponentChildren, createContext } from "preact";
-import { useContext } from "preact/hooks";
+import { useContext, useEffect } from "preact/hooks";
+import { zonedTime } from "../format.ts";
 import type { Live } from "../live.ts";
 import type { RequestError } from "../request.ts";
 import { SessionContext } from "../session.ts";
@@ -30,7 +31,9 @@ export function NoneYet({ noun, command, children }: { noun: string; command: st
  * Renders the children once data has loaded. An error replaces them, or is shown as a banner if earlier data exists.
  */
 export function Loaded<T>({ of, children }: { of: Live<T>; children: (data: T) => ComponentChildren }) {
-  const { data, error, isOld, reload } = of;
+  const { data, error, isOld, readAtMs, reload } = of;
+  const report = useContext(UnreachableNode);
+  useEffect(() => (readAtMs === undefined ? undefined : report?.(readAtMs)), [report, readAtMs]);
   if (data === undefined && error === undefined) return <p class="loading">Loading…</p>;
   if (data === undefined || (error !== undefined && error.status !== 0 && isOld)) {
     return <Failure error={error!} retry={reload} />;
@@ -38,7 +41,7 @@ export function Loaded<T>({ of, children }: { of: Live<T>; children: (data: T) =
   return (
     <div aria-busy={isOld} class={isOld ? "is-old" : undefined}>
       {children(data)}
-      {error !== undefined && <Stale error={error} />}
+      {error !== undefined && <Stale error={error} readAtMs={readAtMs} />}
     </div>
   );
 }
@@ -56,19 +59,29 @@ export function Failure({ error, retry }: { error: RequestError; retry?: () => v
   );
 }
 
-/** Whether the node that serves the console has stopped responding. One notice then covers the whole page. */
-export const IsNodeUnreachable = createContext(false);
+/**
+ * Set while the node that serves the console does not respond. One notice then covers the whole page, and each part
+ * reports to it when its data was read. The returned function withdraws the report.
+ */
+export const UnreachableNode = createContext<((readAtMs: number) => () => void) | null>(null);
+
+interface StaleProps {
+  readonly error: RequestError;
+  readonly readAtMs: number | undefined;
+  readonly children?: ComponentChildren;
+}
 
 /** Marks data whose refresh has failed. */
-export function Stale({ error }: { error: RequestError }) {
-  return useContext(IsNodeUnreachable) ? null : <StaleNotice error={error} />;
+export function Stale(props: StaleProps) {
+  return useContext(UnreachableNode) ? null : <StaleNotice {...props} />;
 }
 
 /** An overlay, so that the layout does not shift when the node disconnects and reconnects. */
-export function StaleNotice({ error, children }: { error: RequestError; children?: ComponentChildren }) {
+export function StaleNotice({ error, readAtMs, children }: StaleProps) {
   return (
     <p class="stale" role="status">
-      {error.message.replace(/\.?$/, ".")} Showing the last known data. {children}
+      {error.message.replace(/\.?$/, ".")} Showing the last known data
+      {readAtMs !== undefined && `, read at ${zonedTime(readAtMs)}`}. {children}
     </p>
   );
 }

@@ -8,7 +8,16 @@ const PAGE = 100;
 
 type RecordQuery = Readonly<Record<string, string | undefined>>;
 
+/** The state of the topic when the first page was read. */
+export interface Baseline extends Pick<RecordList, "topicId" | "ranges"> {
+  readonly receivedAtMs: number;
+}
+
+type Page = RecordList & Baseline;
+
 export interface Pages {
+  /** Undefined until loaded. */
+  readonly baseline: Baseline | undefined;
   /** The id of the topic that the records belong to. Undefined until loaded. */
   readonly topicId: string | undefined;
   /** In display order: newest first when reading backward. */
@@ -39,7 +48,7 @@ interface State {
   /** The query that the pages belong to. They stay until those of a new query arrive. */
   readonly queryKey: string;
   readonly isBackwards: boolean;
-  readonly pages: readonly RecordList[];
+  readonly pages: readonly Page[];
   readonly isLoading: boolean;
   readonly error?: RequestError;
 }
@@ -51,7 +60,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
   const abort = useRef(new AbortController());
 
   const read = useCallback(
-    async (cursor: string | null, before: readonly RecordList[]): Promise<void> => {
+    async (cursor: string | null, before: readonly Page[]): Promise<void> => {
       abort.current.abort();
       abort.current = new AbortController();
       const { signal } = abort.current;
@@ -65,7 +74,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
           signal,
         });
         if (before.some(({ topicId }) => topicId !== page.topicId)) return await read(null, []);
-        setState({ ...done, pages: [...before, page] });
+        setState({ ...done, pages: [...before, { ...page, receivedAtMs: Date.now() }] });
       } catch (error) {
         if (signal.aborted) return;
         const failure = asRequestError(error);
@@ -85,6 +94,7 @@ export function usePages(topic: string, recordQuery: RecordQuery, isBackwards: b
   const last = isCurrent ? pages.at(-1) : undefined;
   const cursor = last === undefined || last.isAtEnd ? null : isBackwards ? last.older : last.newer;
   return {
+    baseline: isCurrent ? pages[0] : undefined,
     topicId: pages[0]?.topicId,
     records: pages.flatMap(({ records }) => (state.isBackwards ? records.toReversed() : records)),
     scanned: pages.reduce((total, { scanned }) => total + scanned, 0),

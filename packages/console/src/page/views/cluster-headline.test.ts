@@ -55,3 +55,7 @@ test("shows the most severe condition", () => {
   for (const [overview, tone, title] of cases) expect(headlineOf(overview, health())).toMatchObject({ tone, title });
   expect(headlineOf(partitions({ underReplicated: 2 }), health(["nodeBehind", true])).tone).toBe("warn");
 });
+
+test("warns that writes can time out without a controller", () => {
+  expect(headlineOf({ ...HEALTHY, controller: null }, health()).description).toContain("writes can time out");
+});

@@ -41,8 +41,8 @@ export function headlineOf(
   const { offline, underMinIsr, underReplicated } = partitions;
   if (controller === null) {
     const description =
-      "Clients can keep using existing leaders, but topics cannot be changed and failover is impossible until " +
-      "a majority of voters is connected.";
+      "Until a majority of voters is connected, writes can time out, topics cannot be changed, and failover is " +
+      "impossible.";
     return { tone: "bad", title: "The cluster has no controller", description };
   }
   if (offline > 0) {

@@ -62,7 +62,7 @@ export function ClusterView() {
             <GroupLags />
             {timeline !== undefined && <LatestEvents timeline={timeline} />}
           </div>
-          {live.data && live.error && !overview.error && <Stale error={live.error} />}
+          {live.data && live.error && !overview.error && <Stale error={live.error} readAtMs={live.readAtMs} />}
         </div>
       )}
     </Loaded>

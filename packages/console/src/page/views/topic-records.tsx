@@ -5,7 +5,9 @@ import { count, counted } from "../format.ts";
 import { replaceAddress } from "../navigation.ts";
 import { Empty, Failure } from "../parts/notice.tsx";
 import { countRecords, isRecord } from "../records/arrivals.ts";
+import { ChangeNotice } from "../records/change-notice.tsx";
 import { useCurrentMarks } from "../records/current-marks.ts";
+import { FilterHints } from "../records/filter-hints.tsx";
 import { type Following, useFollowing } from "../records/follow.ts";
 import { idOf, RecordTable } from "../records/list.tsx";
 import { NearMissHints } from "../records/near-misses.tsx";
@@ -22,9 +24,10 @@ interface Props {
   readonly partitionCount: number;
   readonly isReadOnly: boolean;
   readonly query: Query;
+  readonly reloadTopic: () => void;
 }
 
-export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props) {
+export function RecordsView({ topic, partitionCount, isReadOnly, query, reloadTopic }: Props) {
   const [isProducing, setIsProducing] = useState(false);
   const list = useRef<HTMLDivElement>(null);
   const position = startPositionOf(query);
@@ -50,6 +53,10 @@ export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props)
     // The old cursor may point to deleted records, or lack a partition.
     if (!isLive) pages.reload();
     change({ live: isLive ? undefined : "1", from: undefined, offset: undefined, time: undefined });
+  };
+  const reload = () => {
+    reloadTopic();
+    pages.reload();
   };
   const linkToRecord = (record: string | undefined) => linkTo(path, { ...query, record });
   const linkToTime = (ms: number | null) => {
@@ -85,6 +92,9 @@ export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props)
           </span>
         )}
         <OrderNote of={pages} />
+        {pages.baseline !== undefined && (
+          <ChangeNotice topic={topic} baseline={pages.baseline} isFollowing={isLive} reload={reload} />
+        )}
       </StatusLine>
       {pages.unreadable.length > 0 && (
         <div class="failure" role="alert">
@@ -106,6 +116,7 @@ export function RecordsView({ topic, partitionCount, isReadOnly, query }: Props)
           {rows.length === 0 && (
             <NearMissHints of={pages.nearMisses} linkTo={(changes) => linkTo(path, { ...query, ...changes })} />
           )}
+          {rows.length === 0 && !pages.isLoading && <FilterHints query={query} />}
           <End
             pages={pages}
             isEmpty={rows.length === 0}

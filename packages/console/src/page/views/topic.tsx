@@ -65,6 +65,7 @@ export function TopicView({ name, part, query }: { name: string; part: string | 
               partitionCount={data.partitionCount}
               isReadOnly={data.mirror !== undefined}
               query={query}
+              reloadTopic={topic.reload}
             />
           )
         }

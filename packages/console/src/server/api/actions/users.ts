@@ -17,6 +17,9 @@ export async function readUsers({ cluster }: ApiRequest): Promise<UserList> {
 /** `POST users` */
 export async function createUser({ cluster, body }: ApiRequest): Promise<void> {
   const { user, password } = parseBody<NewUser>(body, NEW_USER, '{"user": "…", "password": "…"}');
+  if (/^user:/i.test(user)) {
+    throw new RequestError(400, `enter the name without the prefix "User:", which only ACL principals have`);
+  }
   await exclusively(`user ${user}`, async () => {
     // The broker would replace the password, and so lock out the user's clients.
     if ((await listUsers(cluster)).some((each) => each.user === user)) {

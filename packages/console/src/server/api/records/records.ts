@@ -84,6 +84,7 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     .map(({ partition }) => partition);
   return {
     topicId: topic.topicId,
+    ranges: ranges.map(({ partition, start, end }) => ({ partition, startOffset: `${start}`, endOffset: `${end}` })),
     records,
     next: Object.fromEntries([...high].map(([partition, offset]) => [partition, String(offset)])),
     scanned,
