@@ -156,6 +156,8 @@ export interface Companion {
   readonly topic: string;
   readonly name: string;
   readonly atMs: number;
+  /** Set for a copy that the client merges. */
+  readonly deletedAtMs?: number;
 }
 
 type RequestIn<Exchanges> = {

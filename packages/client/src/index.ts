@@ -101,6 +101,7 @@ export {
   holdingRecord,
   jobIdRelease,
   rescheduleJob,
+  writeChanges,
 } from "./queues/delayed-job-changes.ts";
 export { headersOf, isDelayedForAllGroups, readStoredJobs } from "./queues/delayed-jobs.ts";
 export { discardDeadLetters } from "./queues/discard.ts";

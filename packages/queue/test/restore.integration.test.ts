@@ -6,7 +6,7 @@
 
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Job, UnrecoverableError } from "@chronik/queue";
+import { type Job, type JobOptions, type Queue, UnrecoverableError } from "@chronik/queue";
 import type { RunningKafka } from "@chronik/server";
 import { expect } from "vitest";
 import {
@@ -257,6 +257,116 @@ test("a queue is merged into the one that running clients have re-created", asyn
   await until(() => Object.keys(expected).every((data) => runs.counts[data]) && runs.counts.stuck === 2);
   expect(runs.counts).toEqual(expected);
   expect((await queue.getDeadLetters()).map(({ data }) => data)).toEqual(["bad-kept"]);
+});
+
+/** Adds jobs whose data is `<age> <id>`, and waits until the schedule topic has delivered them. */
+async function addWaiting(queue: Queue<string>, age: string, ids: string[], options: JobOptions = {}): Promise<void> {
+  for (const jobId of ids) await queue.add(`${age} ${jobId}`, { ...options, jobId });
+  await eventually("the delivery of the jobs", async () => {
+    const waiting = await waitingData(queue);
+    return ids.every((id) => waiting.includes(`${age} ${id}`));
+  });
+}
+
+async function waitingData(queue: Queue<string>): Promise<string[]> {
+  return (await queue.getJobs({ state: "waiting" })).jobs.map(({ data }) => data!).sort();
+}
+
+/** Checks that exactly these jobs wait once the schedule topic has delivered all of its own. */
+async function expectWaiting(queue: Queue<string>, expected: string[]): Promise<void> {
+  await eventually("the delivery of the merged jobs", async () => {
+    const { waiting, delayed } = await queue.getJobCounts();
+    return delayed === 0 && waiting! >= expected.length;
+  });
+  expect(await waitingData(queue)).toEqual(expected);
+}
+
+test("if the schedule topic survives, later calls take precedence, and the other jobs keep their ids", async ({
+  bucket,
+}) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const queue = openQueue<string>("emails", { brokers: kafka.brokers });
+  await queue.setup();
+  await queue.remove("kept");
+  await addWaiting(queue, "old", ["kept", "removed", "removed-later"]);
+  await addWaiting(queue, "old", ["freed", "replaced"], { removeOnComplete: true });
+  await kafka.deleteTopic("emails");
+
+  await queue.setup();
+  await queue.remove("removed");
+  // Once the group has finished the jobs of the new topic, the broker frees the old ids, or starts their expiry.
+  const { worker, completed } = openWorker("emails", () => {}, { brokers: kafka.brokers });
+  await queue.add("plain");
+  await until(() => completed.length === 1);
+  await worker.close();
+  await eventually("the release of the ids", async () => {
+    return !(await queue.add("new replaced", { jobId: "replaced" })).deduplicated;
+  });
+  await queue.remove("removed-later");
+  expect(await queue.add("duplicate", { jobId: "kept" })).toMatchObject({ deduplicated: true });
+
+  const { merged } = JSON.parse(await succeed(kafka, "restore --topic emails --json"));
+  expect(merged.superseded.sort()).toEqual(["job:removed", "job:removed-later", "job:replaced"]);
+  await expectWaiting(queue, ["new replaced", "old freed", "old kept"]);
+  // This outlasts an id that is only taken for a time.
+  await kafka.advanceTime(DAY_MS);
+  for (const jobId of ["freed", "kept"])
+    expect(await queue.add("duplicate", { jobId })).toMatchObject({ deduplicated: true });
+});
+
+test("a merge keeps the waiting jobs of a schedule topic that was re-created before them", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const queue = openQueue<string>("emails", { brokers: kafka.brokers });
+  await queue.setup();
+  await kafka.deleteTopic("emails.scheduled");
+  await queue.setup();
+  await addWaiting(queue, "old", ["kept", "removed"]);
+  await kafka.deleteTopic("emails");
+  await queue.setup();
+  await queue.remove("removed");
+
+  const output = await succeed(kafka, "restore --topic emails");
+  expect(output).toContain("emails.scheduled was re-created");
+  expect(output.match(/(?<=left out )[^,]+/g)).toEqual(["job:removed"]);
+  await expectWaiting(queue, ["old kept"]);
+  expect(await queue.add("duplicate", { jobId: "kept" })).toMatchObject({ deduplicated: true });
+});
+
+test("a merge of an earlier state returns a job that was removed before the deletion", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const queue = openQueue<string>("emails", { brokers: kafka.brokers });
+  await queue.setup();
+  await addWaiting(queue, "old", ["removed"]);
+  const time = await backUp(kafka);
+  // Only the second call, which finds nothing, leaves a cancellation in the schedule topic.
+  expect([await queue.remove("removed"), await queue.remove("removed")]).toEqual([true, false]);
+  await kafka.deleteTopic("emails");
+  await queue.setup();
+  await succeed(kafka, `restore --topic emails --at ${time}`);
+  await expectWaiting(queue, ["old removed"]);
+});
+
+test("merging two deletions newest first keeps the newer job, schedule and outcome of an id", async ({ bucket }) => {
+  const kafka = await start({ configs: { ...bucket.configs, ...FAST } });
+  const { brokers } = kafka;
+  for (const age of ["older", "newer"]) {
+    const queue = openQueue<string>("emails", { brokers });
+    await queue.setup();
+    const { worker } = openWorker<string>("emails", ({ data }) => data, { brokers });
+    await queue.waitUntilFinished(await queue.add(age, { jobId: "finished", keepOutcome: true }));
+    await worker.close();
+    await addWaiting(queue, age, ["shared", age]);
+    await queue.upsertSchedule("daily", { every: DAY_MS }, `${age} daily`);
+    await queue.close();
+    for (const topic of [...TOPICS, "emails.outcomes"]) await kafka.deleteTopic(topic);
+  }
+  const queue = openQueue<string>("emails", { brokers });
+  await queue.setup();
+  for (const time of (await deletionTimes(kafka, "emails", 2)).sort().reverse())
+    await succeed(kafka, `restore --topic emails --at ${time}`);
+  expect(await queue.getOutcome("finished")).toMatchObject({ result: "newer" });
+  await kafka.advanceTime(DAY_MS);
+  await expectWaiting(queue, ["newer daily", "newer newer", "newer shared", "older older"]);
 });
 
 test("a merge keeps a job whose deduplication id the re-created queue has used too", async ({ bucket }) => {

@@ -17,9 +17,10 @@ const ID_LENGTH = 8;
  * Returns null if the topic has been merged already, which the deletion of its copy shows. The backup keeps that
  * deletion for longer than the topic's own.
  */
-export function* findCopyToMerge(node: BackupNode, { name: { timeMs }, topic }: FoundTopic): Task<Companion | null> {
+export function* findCopyToMerge(node: BackupNode, found: FoundTopic): Task<Companion | null> {
+  const { topic } = found;
   const name = copyNameOf(topic);
-  const copy = { topic: topic.name, name, atMs: timeMs };
+  const copy = { topic: topic.name, name, atMs: found.name.timeMs, deletedAtMs: deletionTimeOf(found) };
   const image = node.host.image();
   if (topicNamed(image, name) !== undefined) return copy;
   if (deletedTopicsByName(image).has(name)) return null;
@@ -31,13 +32,19 @@ export function* findCopyToMerge(node: BackupNode, { name: { timeMs }, topic }: 
  * Explains how to recover the jobs of a queue whose copy was deleted. The deletion does not prove that all of them were
  * merged: an operator may have deleted the copy of an interrupted merge, or merged an earlier state with `--at`.
  */
-export function deletedCopyAdvice({ name, topic, finals }: FoundTopic): string {
-  const { timeMs } = finals.find(({ topicId }) => topicId === topic.topicId) ?? name;
+export function deletedCopyAdvice(found: FoundTopic): string {
+  const { topic } = found;
+  const timeMs = deletionTimeOf(found);
   return (
     `its copy ${copyNameOf(topic)} was deleted, which marks the end of a merge. If jobs are missing, because the copy ` +
     "was deleted by hand or the merge had an earlier --at, restore them to a separate queue, which will also have the " +
     `jobs that were merged: chronik restore --topic ${topic.name} --at ${timeText(timeMs)} --as ${topic.name}-recovered`
   );
+}
+
+/** Returns the time of the restored state if the backup has no final point of the topic. */
+function deletionTimeOf({ name, topic, finals }: FoundTopic): number {
+  return (finals.find(({ topicId }) => topicId === topic.topicId) ?? name).timeMs;
 }
 
 function copyNameOf(topic: TopicImage): string {

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { timeText } from "@chronik/backup";
-import { type Cluster, topicExists } from "@chronik/client";
+import { applyConfigs, type Cluster, topicExists, withRetries } from "@chronik/client";
 import { counted } from "@chronik/common";
 import { formatBytes } from "@chronik/diagnostics";
 import { type RequestInputOf, type ResponseOf, ZERO_UUID } from "@chronik/kafka-protocol";
@@ -17,7 +17,6 @@ import type { PointFlags } from "./backup-commands.ts";
 import { pollBackup, requestBackup } from "./backup-request.ts";
 import type { Copy } from "./merge/copies.ts";
 import { type MergeResult, mergeQueue } from "./merge/merge-queue.ts";
-import { configure } from "./merge/settings.ts";
 import { occasionalNotes } from "./progress.ts";
 
 export interface RestoreTopicFlags extends CommandFlags, ConfirmFlags, PointFlags {
@@ -119,7 +118,7 @@ async function planRestore(cluster: Cluster, flags: RestoreTopicFlags): Promise<
 
 async function mergeCopies(cluster: Cluster, flags: RestoreTopicFlags, copies: readonly Copy[]): Promise<MergeResult> {
   for (const { name } of copies) await awaitRestore(cluster, name, ZERO_UUID, null);
-  await configure(cluster, { type: "topic", name: flags.topic }, flags.config);
+  await withRetries(() => applyConfigs(cluster, { type: "topic", name: flags.topic }, flags.config));
   return mergeQueue(cluster, flags.topic, copies);
 }
 

@@ -123,6 +123,17 @@ export function awaitConfigs(
   });
 }
 
+/** Changes settings, and waits until all brokers use them. Sends no request if there are no changes. */
+export async function applyConfigs(
+  cluster: Cluster,
+  resource: ConfigResource,
+  changes: readonly ConfigChange[],
+): Promise<void> {
+  if (changes.length === 0) return;
+  await changeConfigs(cluster, resource, changes);
+  await awaitConfigs(cluster, resource, changes);
+}
+
 /** Only a broker itself knows and validates its configuration. */
 function destinationOf(resource: ConfigResource): Destination {
   return "id" in resource ? resource.id : "any";

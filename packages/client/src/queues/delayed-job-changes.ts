@@ -182,7 +182,7 @@ async function write(cluster: Cluster, queue: QueueName, records: readonly SentR
  */
 export async function writeChanges(
   cluster: Cluster,
-  { topic }: QueueName,
+  { topic }: Pick<QueueName, "topic">,
   records: readonly SentRecord[],
 ): Promise<boolean[]> {
   try {

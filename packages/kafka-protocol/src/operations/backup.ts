@@ -119,7 +119,17 @@ export const restoreTopic = defineOperation({
      * In a dry run, the other deleted topics of a queue, whose restores the client should start first. If the topic
      * keeps its name, a companion with another name is a copy that the client should merge.
      */
-    companions: array({ versions: "1+", ignorable: true, of: { topic: string(), name: string(), atMs: int64() } }),
+    companions: array({
+      versions: "1+",
+      ignorable: true,
+      of: {
+        topic: string(),
+        name: string(),
+        atMs: int64(),
+        /** For a copy, when its topic was deleted. It is later than `atMs` if an earlier state is restored. */
+        deletedAtMs: int64({ versions: "2+", ignorable: true, default: -1 }),
+      },
+    }),
     /** Whether the topic is a queue that exists. The plan then has only warnings and companions, which can include it. */
     queueExists: bool({ versions: "2+", ignorable: true }),
   },

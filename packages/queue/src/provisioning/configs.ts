@@ -1,10 +1,9 @@
 /** Reads and changes the settings of a queue's topics and group. */
 import {
-  awaitConfigs,
+  applyConfigs,
   ClientError,
   type Cluster,
   type ConfigResource,
-  changeConfigs,
   NO_SCHEDULE_TOPIC,
   readConfigs,
 } from "@chronik/client";
@@ -64,9 +63,7 @@ export async function configure(
   const changes = Object.entries(values).flatMap(([name, value]) =>
     value === undefined ? [] : { name, value: value === null ? null : String(value) },
   );
-  if (changes.length === 0) return;
-  await changeConfigs(cluster, resource, changes);
-  await awaitConfigs(cluster, resource, changes);
+  await applyConfigs(cluster, resource, changes);
 }
 
 /** Returns the message if the cluster rejects a step permanently, or null if the step succeeds. */

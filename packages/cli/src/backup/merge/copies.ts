@@ -22,6 +22,7 @@ import { parseDedupJobId } from "@chronik/kafka-protocol/internal";
 export interface Copy {
   readonly topic: string;
   readonly name: string;
+  readonly deletedAtMs: number;
 }
 
 export interface Merge {

@@ -29,14 +29,14 @@ export async function mergeQueue(cluster: Cluster, queue: string, copies: readon
   const ofOutcomes = copies.find(({ topic }) => topic === outcomeTopicOf(queue));
   const warnings: string[] = [];
   for (const copy of copies) warnings.push(...(await mergeTopicSettings(cluster, copy)));
-  await linkScheduleTopic(cluster, queue);
+  const hasScheduleTopic = await linkScheduleTopic(cluster, queue);
   const groups = jobs ? await mergeGroups(cluster, jobs) : [];
 
   const usedKeys = schedule ? await readUsedKeys(cluster, schedule.topic) : new Set<string>();
   const merge: Merge = { cluster, queue, jobs, schedule, usedKeys, superseded: new Set() };
   // First, because a restored job writes a newer outcome as soon as it has run.
   const outcomes = await mergeOutcomes(merge, ofOutcomes);
-  const waitingJobs = jobs ? await mergeWaitingJobs(merge, jobs) : 0;
+  const waitingJobs = jobs ? await mergeWaitingJobs(merge, jobs, hasScheduleTopic) : 0;
   const scheduledJobs = schedule ? await mergeScheduledJobs(merge, schedule) : 0;
   let deadLetters = 0;
   for (const copy of copies) {

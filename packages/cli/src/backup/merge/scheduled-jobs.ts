@@ -38,7 +38,7 @@ export async function readUsedKeys(cluster: Cluster, topic: string): Promise<Set
 }
 
 /** Whether the id was used or canceled after the deletion. A position then meant a job of the re-created queue. */
-export function isJobSuperseded(merge: Merge, id: string): boolean {
+function isJobSuperseded(merge: Merge, id: string): boolean {
   return !POSITION.test(id) && isSuperseded(merge, SCHEDULE_KEYS.job(id));
 }
 
@@ -123,6 +123,6 @@ function withHeaderNames({ key, value, headers }: Payload): SentRecord {
   return { key, value, headers: headersOf({ headers: headers.map((each) => ({ ...each, name: each.keyBytes! })) }) };
 }
 
-function keyTextOf({ key }: DecodedRecord): string {
+export function keyTextOf({ key }: DecodedRecord): string {
   return Buffer.from(key!).toString();
 }

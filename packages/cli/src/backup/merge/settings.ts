@@ -1,10 +1,8 @@
 /** Gives a re-created queue the settings and the groups of the deleted one. */
 import {
-  awaitConfigs,
+  applyConfigs,
   type Cluster,
-  type ConfigChange,
   type ConfigResource,
-  changeConfigs,
   configItems,
   findQueues,
   readConfigs,
@@ -31,11 +29,8 @@ export async function mergeTopicSettings(cluster: Cluster, { topic, name }: Copy
   const resource = { type: "topic", name: topic } as const;
   const [own, old] = await Promise.all([readOwn(cluster, resource), readOwn(cluster, { type: "topic", name })]);
   const missing = [...old].filter(([key]) => !own.has(key) && !OF_THE_COPY.includes(key));
-  await configure(
-    cluster,
-    resource,
-    missing.map(([key, value]) => ({ name: key, value })),
-  );
+  const changes = missing.map(([key, value]) => ({ name: key, value }));
+  await withRetries(() => applyConfigs(cluster, resource, changes));
   const partitionsOf = async (wanted: string) => (await cluster.describe([wanted])).topics[0]!.partitions;
   const [now, before] = await Promise.all([partitionsOf(topic), partitionsOf(name)]);
   const [replicas, oldReplicas] = [now[0]!.replicaNodes.length, before[0]!.replicaNodes.length];
@@ -47,13 +42,19 @@ export async function mergeTopicSettings(cluster: Cluster, { topic, name }: Copy
   ];
 }
 
-/** A producer that is not a queue's client re-creates the topic without the link to its schedule topic. */
-export async function linkScheduleTopic(cluster: Cluster, queue: string): Promise<void> {
+/**
+ * Returns whether the queue has its schedule topic. Adds the link to it, which is missing if a producer that is not a
+ * queue's client has re-created the queue's topic.
+ */
+export async function linkScheduleTopic(cluster: Cluster, queue: string): Promise<boolean> {
   const resource = { type: "topic", name: queue } as const;
   const source = scheduleTopicOf(queue);
-  if ((await readOwn(cluster, resource)).has(SCHEDULE_SOURCE) || !(await topicExists(cluster, source))) return;
-  if ((await readOwn(cluster, { type: "topic", name: source })).get(SCHEDULE_TARGET) !== queue) return;
-  await configure(cluster, resource, [{ name: SCHEDULE_SOURCE, value: source }]);
+  if (!(await topicExists(cluster, source))) return false;
+  if ((await readOwn(cluster, { type: "topic", name: source })).get(SCHEDULE_TARGET) !== queue) return false;
+  const own = await readOwn(cluster, resource);
+  if (own.has(SCHEDULE_SOURCE)) return own.get(SCHEDULE_SOURCE) === source;
+  await withRetries(() => applyConfigs(cluster, resource, [{ name: SCHEDULE_SOURCE, value: source }]));
+  return true;
 }
 
 /** Makes the copy's groups those of the queue too, so that they receive the merged jobs. Returns their ids. */
@@ -66,11 +67,8 @@ export async function mergeGroups(cluster: Cluster, { topic, name }: Copy): Prom
     if (!configItems(own.get(QUEUE_TOPICS)).includes(topic)) {
       const wasPaused = configItems(own.get(QUEUE_PAUSED_TOPICS)).includes(name);
       const lists = wasPaused ? [QUEUE_TOPICS, QUEUE_PAUSED_TOPICS] : [QUEUE_TOPICS];
-      await configure(
-        cluster,
-        resource,
-        lists.map((list) => ({ name: list, value: topic, operation: "append" })),
-      );
+      const changes = lists.map((list) => ({ name: list, value: topic, operation: "append" }) as const);
+      await withRetries(() => applyConfigs(cluster, resource, changes));
     }
     // A group that starts at the latest offset would otherwise skip the merged jobs.
     await withRetries(async () => {
@@ -87,22 +85,8 @@ export async function forgetCopy(cluster: Cluster, group: string, { name }: Copy
   const resource = { type: "group", name: group } as const;
   const own = await readOwn(cluster, resource);
   const lists = [QUEUE_TOPICS, QUEUE_PAUSED_TOPICS].filter((list) => configItems(own.get(list)).includes(name));
-  await configure(
-    cluster,
-    resource,
-    lists.map((list) => ({ name: list, value: name, operation: "subtract" })),
-  );
-}
-
-/** Resolves when all nodes apply the changes. */
-export async function configure(
-  cluster: Cluster,
-  resource: ConfigResource,
-  changes: readonly ConfigChange[],
-): Promise<void> {
-  if (changes.length === 0) return;
-  await withRetries(() => changeConfigs(cluster, resource, changes));
-  await awaitConfigs(cluster, resource, changes);
+  const changes = lists.map((list) => ({ name: list, value: name, operation: "subtract" }) as const);
+  await withRetries(() => applyConfigs(cluster, resource, changes));
 }
 
 async function readOwn(cluster: Cluster, resource: ConfigResource): Promise<Map<string, string | null>> {
