@@ -9,7 +9,7 @@ export interface PreparedQueue extends Readiness {
 }
 
 /** Returns `ZERO_UUID` if the topic is missing or may not be described. */
-export async function readTopicId(cluster: Cluster, topic: string): Promise<string> {
+export async function findTopicId(cluster: Cluster, topic: string): Promise<string> {
   return (await cluster.describe([topic])).topics[0]?.topicId ?? ZERO_UUID;
 }
 

@@ -9,7 +9,7 @@ import {
 } from "@chronik/client";
 import { errorCodes } from "@chronik/kafka-protocol";
 import { QueueError } from "./errors.ts";
-import { type FirstWrite, readTopicId } from "./first-write.ts";
+import { type FirstWrite, findTopicId } from "./first-write.ts";
 import { type JobRecord, memoryOf } from "./job-record.ts";
 import { linkProblem, readScheduleLink, type ScheduleLink, scheduleTopicOf } from "./schedule-topic.ts";
 import type { Compression } from "./types.ts";
@@ -153,7 +153,7 @@ export class JobWriter {
     if (recreatesTopic && linkProblem(this.#topic, link) !== null && !firstWrite.readiness?.scheduleProblem) {
       if (lacksTopic(link)) await firstWrite.repeat();
       else
-        await firstWrite.repeatUnlessFor(await withDeadline(deadlineMs, () => readTopicId(this.#cluster, this.#topic)));
+        await firstWrite.repeatUnlessFor(await withDeadline(deadlineMs, () => findTopicId(this.#cluster, this.#topic)));
       link = await this.#link.get();
     }
     this.#checkLink(feature, link);

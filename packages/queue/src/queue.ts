@@ -12,7 +12,7 @@ import {
 } from "./arguments.ts";
 import { checkName, connect, publicError, withBrokersAdvice } from "./connect.ts";
 import { QueueError } from "./errors.ts";
-import { FirstWrite, type PreparedQueue, readTopicId } from "./first-write.ts";
+import { FirstWrite, findTopicId, type PreparedQueue } from "./first-write.ts";
 import type {
   DeadLetter,
   DeadLetterOptions,
@@ -176,7 +176,7 @@ export class Queue<Data = unknown, Result = unknown> {
       const apply = () => this.#exclusive(() => setUp(this.#cluster, this.topic, checked));
       const readiness = await withDeadline(this.#timeoutMs, apply);
       this.#warnOfRisks(readiness);
-      const topicId = await withDeadline(this.#timeoutMs, () => readTopicId(this.#cluster, this.topic));
+      const topicId = await withDeadline(this.#timeoutMs, () => findTopicId(this.#cluster, this.topic));
       // Otherwise the first write still has to declare the queue's own group.
       if (!this.#hasGroup || checked.group === this.#group) this.#firstWrite.adopt({ ...readiness, topicId });
     });
@@ -607,7 +607,7 @@ export class Queue<Data = unknown, Result = unknown> {
     const use = { topic: this.topic, group: this.#hasGroup ? this.#group : null, exclusive: this.#exclusive };
     const readiness = await prepareQueue(this.#cluster, this.#skipsExisting ? { ...use, fromBeginning: false } : use);
     this.#warnOfRisks(readiness);
-    return { ...readiness, topicId: await readTopicId(this.#cluster, this.topic) };
+    return { ...readiness, topicId: await findTopicId(this.#cluster, this.topic) };
   }
 
   /** The first use declares the queue's own group, for which no job is waiting before that. */

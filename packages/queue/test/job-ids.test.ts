@@ -127,14 +127,16 @@ it("hides an earlier outcome if a job without keepOutcome takes the id", async (
   expect(await keeping.waitUntilFinished(kept)).toBe(2);
 });
 
-it("does not return the outcome of an earlier job that runs again after a later one has taken its id", async () => {
+it.for([0, 7])("hides a late repetition of an earlier job's outcome, from %i offsets later", async (distance) => {
   const kafka = await openNode();
   const defaultJobOptions = { removeOnComplete: true, keepOutcome: true };
   const queue = openQueue<number>("jobs", { brokers: kafka.brokers, defaultJobOptions });
   openWorker("jobs", ({ data }) => data, { brokers: kafka.brokers });
   await queue.waitUntilFinished(await queue.add(1, { jobId: "a" }));
   const { key, value, headers } = (await kafka.records("jobs.outcomes"))[0]!;
-  const fields = { key: "chronik-outcome", value: Buffer.from(String(headers["chronik-outcome"])) };
+  const source = JSON.parse(String(headers["chronik-outcome"]));
+  const repeated = JSON.stringify({ ...source, offset: source.offset + distance });
+  const fields = { key: "chronik-outcome", value: Buffer.from(repeated) };
   const sender = new RecordSender(adminOf(kafka), "jobs.outcomes", "none");
   const repeatFirst = () => sender.send({ key: Buffer.from(key!), value: Buffer.from(value!), headers: [fields] });
   const second = await queue.add(2, { jobId: "a", delay: HOUR });

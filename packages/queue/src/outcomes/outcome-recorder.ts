@@ -5,6 +5,7 @@ import {
   FreshRead,
   isBufferFull,
   outcomeRecord,
+  QUEUE_HEADERS,
   withDeadline,
 } from "@chronik/client";
 import { errorCodes, metadata } from "@chronik/kafka-protocol";
@@ -12,6 +13,7 @@ import { publicError } from "../connect.ts";
 import { QueueError } from "../errors.ts";
 import { describeError, toReadableError } from "../failure-records.ts";
 import { isOutage, WRITE_TIMEOUT_MS } from "../failure-writer.ts";
+import { retryHeader } from "../job.ts";
 import type { Job } from "../worker-types.ts";
 import { OutcomeWriter } from "./outcome-writer.ts";
 
@@ -81,8 +83,9 @@ export class OutcomeRecorder {
     const [topicId] = await Promise.all([this.#topicId.get(), this.#writer.prepare()]);
     if (!(await delivery.checkHeld())) return;
     const { partition, offset } = delivery.record;
+    const idVersion = retryHeader(delivery.record, QUEUE_HEADERS.idVersion);
     const outcome = { id: job.id, name: job.name, attemptsMade: job.attemptsMade + 1, ...fields };
-    await this.#writer.write(outcomeRecord(this.#group, outcome, { runId, topicId, partition, offset }));
+    await this.#writer.write(outcomeRecord(this.#group, outcome, { runId, topicId, partition, offset, idVersion }));
   }
 
   #fieldsOf(finished: FinishedJob): Fields {
