@@ -11,6 +11,7 @@ const FAILURE_HEADERS: ReadonlySet<string> = new Set([
   QUEUE_HEADERS.errorStack,
   QUEUE_HEADERS.attemptsMade,
   QUEUE_HEADERS.group,
+  QUEUE_HEADERS.redriveId,
   QUEUE_HEADERS.originalKey,
 ]);
 /**
@@ -76,6 +77,8 @@ export function redriveRecord(letter: DecodedRecord, group: string, isCompacted:
   const id = position === null ? [] : [{ key: QUEUE_HEADERS.originalId, value: Buffer.from(position) }];
   const own = jobHeadersIn(letter.headers).filter(({ key }) => !REQUEST_HEADERS.has(key));
   const headers = [...own, ...id, { key: QUEUE_HEADERS.group, value: Buffer.from(group) }];
+  if (textOf(own, QUEUE_HEADERS.keepOutcome) !== null)
+    headers.push({ key: QUEUE_HEADERS.redriveId, value: Buffer.from(randomUUID()) });
   const key = jobKeyOf(letter);
   if (!isCompacted || key === null) return { key, value, headers };
   // With its own key, the record would supersede a newer job.

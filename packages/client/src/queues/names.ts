@@ -22,6 +22,8 @@ export const QUEUE_HEADERS = {
   keepIdMs: "chronik-keep-id-ms",
   /** Set by the broker on a job that holds its id until it has finished: the version with which to free the id. */
   idVersion: "chronik-id-version",
+  /** On a job that keeps its outcome: a value that is unique to its last redrive. */
+  redriveId: "chronik-redrive-id",
   /** Number of attempts that earlier copies of a retried job have used. */
   attemptsMade: "chronik-attempts-made",
   /** The only group that runs the record. The workers of other groups accept it without running it. */

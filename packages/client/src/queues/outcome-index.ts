@@ -30,7 +30,7 @@ export interface OutcomeEntry extends Entry {
   /** The position of the job's last record in the queue's topic. */
   readonly jobPartition: number;
   readonly jobOffset: number;
-  readonly idVersion?: string | null;
+  readonly redriveId?: string | null;
 }
 
 /** What has been read of one partition. The maps are by job id, and in the order of offsets. */
@@ -215,8 +215,8 @@ export class OutcomeIndex {
           append(scan.claims, parsed.id, { partition, offset, timeMs, runId: parsed.runId });
         } else if (parsed?.group === this.#queue.group && haveSameLineage(parsed.source.topicId, queueTopicId)) {
           const { id, state } = parsed.outcome;
-          const { runId, partition: jobPartition, offset: jobOffset, idVersion = null } = parsed.source;
-          addOutcome(scan, { partition, offset, timeMs, runId, id, state, jobPartition, jobOffset, idVersion });
+          const { runId, partition: jobPartition, offset: jobOffset, redriveId = null } = parsed.source;
+          addOutcome(scan, { partition, offset, timeMs, runId, id, state, jobPartition, jobOffset, redriveId });
         }
       }
     }
@@ -229,16 +229,14 @@ export class OutcomeIndex {
 /**
  * A worker can crash after it has freed a job's id, and before it acknowledges the job. The job then runs again, and
  * its second outcome must not replace or reveal anything if a later job has taken the id meanwhile. A crash after
- * the copy for a retry has the same effect, but the two runs then have different positions.
+ * the copy for a retry has the same effect.
  */
 function isLateRepetition({ outcomes, replaced, claims }: Scan, entry: OutcomeEntry): boolean {
   const { id, runId } = entry;
   const newest = outcomes.get(id);
   const first = newest?.runId === runId ? newest : replaced.get(runKey(id, runId));
-  if (first === undefined) return false;
-  const isSameRecord = first.jobPartition === entry.jobPartition && first.jobOffset === entry.jobOffset;
-  // Otherwise it is a redrive, which has taken the id again.
-  if (!isSameRecord && (!entry.idVersion || entry.idVersion !== first.idVersion)) return false;
+  // A redrive takes the id again.
+  if (first === undefined || first.redriveId !== entry.redriveId) return false;
   const claim = claims.get(id);
   return first !== newest || (claim !== undefined && claim.runId !== runId && claim.offset > first.offset);
 }

@@ -37,8 +37,8 @@ export interface OutcomeSource {
   readonly topicId: string;
   readonly partition: number;
   readonly offset: number;
-  /** The same for all copies of a job that holds a `jobId`, until a redrive takes that id again. */
-  readonly idVersion?: string | null;
+  /** Tells the outcome of a redrive from a repetition of an earlier one. Null before the first redrive. */
+  readonly redriveId?: string | null;
 }
 
 export type ParsedOutcomeRecord =
@@ -82,7 +82,7 @@ export function parseOutcomeRecord({ key, value, headers, timestamp }: DecodedRe
     attemptsMade,
     finishedAtMs: timestamp,
   };
-  return { group, id, outcome, source: { runId, topicId, partition, offset, idVersion: text(fields.idVersion) } };
+  return { group, id, outcome, source: { runId, topicId, partition, offset, redriveId: text(fields.redriveId) } };
 }
 
 /** The value is never null, which would make the record a tombstone. */

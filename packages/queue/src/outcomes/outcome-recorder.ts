@@ -83,9 +83,9 @@ export class OutcomeRecorder {
     const [topicId] = await Promise.all([this.#topicId.get(), this.#writer.prepare()]);
     if (!(await delivery.checkHeld())) return;
     const { partition, offset } = delivery.record;
-    const idVersion = retryHeader(delivery.record, QUEUE_HEADERS.idVersion);
+    const redriveId = retryHeader(delivery.record, QUEUE_HEADERS.redriveId);
     const outcome = { id: job.id, name: job.name, attemptsMade: job.attemptsMade + 1, ...fields };
-    await this.#writer.write(outcomeRecord(this.#group, outcome, { runId, topicId, partition, offset, idVersion }));
+    await this.#writer.write(outcomeRecord(this.#group, outcome, { runId, topicId, partition, offset, redriveId }));
   }
 
   #fieldsOf(finished: FinishedJob): Fields {
