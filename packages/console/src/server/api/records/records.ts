@@ -1,5 +1,6 @@
 import { keyOf, readOffsetGaps } from "@chronik/client";
 import { nodeClock } from "@chronik/common";
+import { uuidToBase64 } from "@chronik/kafka-protocol";
 import type { NearMisses, RecordList, RecordView } from "../../../api.ts";
 import { type ApiRequest, booleanIn, numberIn, RequestError } from "../api-request.ts";
 import { lookUpOffsets } from "../offsets.ts";
@@ -83,7 +84,7 @@ export async function readRecords(request: ApiRequest, [name]: readonly string[]
     .filter(({ partition, end }) => high.get(partition)! < end)
     .map(({ partition }) => partition);
   return {
-    topicId: topic.topicId,
+    topicId: uuidToBase64(topic.topicId),
     ranges: ranges.map(({ partition, start, end }) => ({ partition, startOffset: `${start}`, endOffset: `${end}` })),
     records,
     next: Object.fromEntries([...high].map(([partition, offset]) => [partition, String(offset)])),

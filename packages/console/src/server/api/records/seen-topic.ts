@@ -3,7 +3,7 @@ import { type DescribedTopic, describeTopic } from "../described-topic.ts";
 import { isTopicId } from "../topic-id.ts";
 
 /**
- * Describes a topic, and compares it with the optional `topicId` parameter, in either form that the API returns.
+ * Describes a topic, and compares it with the optional `topicId` parameter.
  *
  * @throws RequestError if the name now belongs to another topic.
  */
