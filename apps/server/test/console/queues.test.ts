@@ -1,5 +1,5 @@
-import { addAcls } from "@chronik/client";
-import { expect, onTestFinished, test } from "vitest";
+import { addAcls, RecordSender } from "@chronik/client";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { addLetters, setUpQueue } from "../queues/queue-node.ts";
 import { TestConsole } from "./running-console.ts";
 
@@ -58,6 +58,34 @@ test("does not send back a dead letter other than the listed one", async () => {
     body: { error: expect.stringContaining("another dead letter now has the id dead-0-0") },
   });
   expect((await browser.send("POST", REDRIVE, { id, timeMs })).body).toEqual({ sent: 1, skipped: 0 });
+});
+
+test("finishes the batch in flight if the browser disconnects, and sends no job twice", async () => {
+  const { client, browser } = await openConsole();
+  await addLetters(
+    client,
+    Array.from({ length: 600 }, (_, index) => `${index}`),
+  );
+  const { csrfToken } = await browser.open();
+  const tab = new AbortController();
+  let roundTrip: Promise<unknown> | undefined;
+  const { send } = RecordSender.prototype;
+  // The browser disconnects when the first job has been written, and before the progress is committed.
+  const spy = vi.spyOn(RecordSender.prototype, "send").mockImplementation(async function (this: RecordSender, ...args) {
+    const result = await send.apply(this, args);
+    tab.abort();
+    roundTrip ??= browser.get("/api/overview");
+    await roundTrip;
+    return result;
+  });
+  onTestFinished(() => spy.mockRestore());
+  const request = { method: "POST", headers: { "x-chronik-console": csrfToken }, body: '{"limit": 603}' };
+  await expect(browser.fetch(REDRIVE, { ...request, signal: tab.signal })).rejects.toThrow("aborted");
+  spy.mockRestore();
+
+  // This redrive waits for its turn after the first.
+  expect((await browser.send("POST", REDRIVE, { limit: 603 })).body).toEqual({ sent: 103, skipped: 0 });
+  expect((await browser.get("/api/queues/jobs/jobs")).body).toMatchObject({ waiting: 603, dead: 0 });
 });
 
 test("a read-only console sends nothing back", async () => {

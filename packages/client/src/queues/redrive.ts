@@ -25,6 +25,8 @@ export interface RedriveOptions {
   readonly timeMs?: number | undefined;
   /** Maximum number of dead letters, oldest first in each partition. Default: all. */
   readonly limit?: number | undefined;
+  /** Stops before the next batch. The batch in flight is sent and recorded, so that its jobs are not sent again. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface RedriveResult extends PartialResult {
@@ -52,7 +54,7 @@ export async function redrive(
   cluster: Cluster,
   topic: string,
   group: string,
-  { id, timeMs, limit = Number.POSITIVE_INFINITY }: RedriveOptions = {},
+  { id, timeMs, limit = Number.POSITIVE_INFINITY, signal }: RedriveOptions = {},
 ): Promise<RedriveResult> {
   checkLimit(limit);
   const targets = await findPartitions(cluster, topic);
@@ -64,7 +66,7 @@ export async function redrive(
   // If no partition is online, there is nothing to continue with, so the senders wait for an election.
   const offline = online.length === 0 ? [] : targets.filter((key) => !online.includes(key));
   const run = new Redrive(cluster, { topic, group }, { isCompacted, count: targets.length, offline }, partitions);
-  const start = () => (id === undefined ? run.sendAll(logs, limit) : run.sendOne(logs, id, timeMs));
+  const start = () => (id === undefined ? run.sendAll(logs, limit, signal) : run.sendOne(logs, id, timeMs));
   try {
     await inTurn({ topic, group }, start);
     const result = run.result();
@@ -140,7 +142,7 @@ class Redrive {
     if (this.#held > 0) checkComplete(this.#partitions.report);
   }
 
-  async sendAll(logs: readonly DeadLetterLog[], limit: number): Promise<void> {
+  async sendAll(logs: readonly DeadLetterLog[], limit: number, signal: AbortSignal | undefined): Promise<void> {
     const batchLetters = this.#target.offline.length > 0 ? HELD_MAX : BATCH_LETTERS;
     const lettersLeft = () => limit - this.sent - this.#skipped - this.#held;
     nextLog: for (const log of logs) {
@@ -153,6 +155,7 @@ class Redrive {
           const to = letters[index]?.offset ?? nextOffset;
           const progress = await this.#refresh(log);
           const remaining = batch.filter(({ offset }) => isRemaining(progress, offset));
+          signal?.throwIfAborted();
           await this.#sendBatch(log, remaining, [[from, to]]);
           from = to;
           if (lettersLeft() === 0 || this.#rejections.length >= REJECTIONS_MAX) return;

@@ -15,8 +15,11 @@ export interface ReadLimits {
 export interface ApiRequest {
   /** A client with the viewer's identity. Its requests are canceled when this request ends. */
   readonly cluster: Cluster;
-  /** Returns a client with dedicated connections, for slow or large requests. */
-  readonly ownCluster: () => Cluster;
+  /**
+   * Returns a client with dedicated connections, for slow or large requests. With `ignoresSignal`, its requests are not
+   * canceled, and the caller must stop at a safe point when `signal` is aborted.
+   */
+  readonly ownCluster: (options?: { readonly ignoresSignal: boolean }) => Cluster;
   /** Reads the schema registry with the viewer's identity. Null if the node does not run the registry. */
   readonly registry: Transport | null;
   readonly readDeliveryCounts: ReadDeliveryCounts;

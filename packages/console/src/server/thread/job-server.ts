@@ -92,10 +92,11 @@ class JobServer {
     const limits = { ownNode: job.endpoint.nodeId, signal };
     return {
       cluster: new RequestScopedCluster(cluster, settings, { ...limits, timeoutMs: RETRY_TIMEOUT_MS }),
-      ownCluster: () => {
+      ownCluster: (options) => {
         const made = new Cluster([job.endpoint], settings);
         own.push(made);
-        return new RequestScopedCluster(made, settings, { ...limits, timeoutMs: Number.POSITIVE_INFINITY });
+        const scope = options?.ignoresSignal ? { ...limits, signal: new AbortController().signal } : limits;
+        return new RequestScopedCluster(made, settings, { ...scope, timeoutMs: Number.POSITIVE_INFINITY });
       },
       registry: job.registryCaller === undefined ? null : this.#registryTransport(job.registryCaller, signal),
       readDeliveryCounts: (groupId) => this.#callNode(signal, (call) => ({ kind: "deliveryCounts", call, groupId })),

@@ -36,10 +36,14 @@ const DRAIN = z.strictObject({ includesDelayed: z.boolean() });
 const PAST_MS_MAX = 60_000;
 
 /** `POST queues/<topic>/<group>/redrive` */
-export function sendBack({ ownCluster, body }: ApiRequest, [topic, group]: readonly string[]): Promise<RedriveResult> {
+export function sendBack(
+  { ownCluster, body, signal }: ApiRequest,
+  [topic, group]: readonly string[],
+): Promise<RedriveResult> {
   const options = parseBody<Redrive>(body, REDRIVE, '{"id": "dead-0-12"} or {"limit": 100}');
-  // Many dead letters take longer than the shared client's timeout.
-  return redrive(ownCluster(), topic!, group!, options);
+  // Many dead letters take longer than the shared client's timeout. If a disconnect canceled the requests between the
+  // write of a batch and the commit of its progress, the next redrive would send those jobs again.
+  return redrive(ownCluster({ ignoresSignal: true }), topic!, group!, { ...options, signal });
 }
 
 /** `POST queues/<topic>/<group>/discard` */
