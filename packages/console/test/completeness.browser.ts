@@ -79,6 +79,25 @@ test("marks the records that following skips, once despite a reconnection, and l
   await page.getByRole("link", { name: "0:3", exact: true }).waitFor();
 });
 
+test("resumes following after a node that is starting responds with 503, and ends if it is rejected", async () => {
+  await createTopic("resumed");
+  const proxy = await startLossyProxy(node.url);
+  const page = await visitAs(browser, "root", `${proxy.url}#/topics/resumed?live=1`);
+  await page.getByText("Following new records.").waitFor();
+  await append("resumed", many(1));
+  await page.getByRole("link", { name: "0:0" }).waitFor();
+  const starting = { status: 503, json: { error: "The node is starting." } };
+  await page.route(/\/follow\?/, (route) => route.fulfill(starting), { times: 3 });
+  proxy.disconnect();
+  await append("resumed", many(2));
+  await expect.poll(() => rowsOf(page)).toEqual(positions(2, 0));
+  await page.getByText("Following new records.").waitFor();
+
+  await page.route(/\/follow\?/, (route) => route.fulfill({ status: 403, json: { error: "Read is denied." } }));
+  proxy.disconnect();
+  await page.getByText("Read is denied.").waitFor();
+});
+
 test("marks the place at which following jumps to the end of a backlog", async () => {
   await createTopic("backlog");
   const page = await visit("#/topics/backlog");

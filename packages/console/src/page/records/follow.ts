@@ -1,10 +1,12 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ApiError, Offline, RecordView, Skipped } from "../../api.ts";
 import { queryText } from "../address.ts";
+import { asRequestError, type RequestError, send } from "../request.ts";
 import { type Arrivals, arrive, DuplicateFilter, isRecord, NO_ARRIVALS, type Row, showWaiting } from "./arrivals.ts";
 
 /** Minimum interval between list updates. */
 const PAUSE_MS = 300;
+const RETRY_MS = 2000;
 const OFF = { state: "off", error: "" } as const;
 
 export interface Following extends Arrivals {
@@ -37,7 +39,7 @@ export function useFollowing({ topic, partition, filters, cursor, isOn, isHeld }
   const held = useRef(isHeld);
   held.current = isHeld;
   const selection = partition === undefined ? { all: "1" } : { partition };
-  const path = `api/topics/${encodeURIComponent(topic)}/follow`;
+  const path = `topics/${encodeURIComponent(topic)}/follow`;
   const urlOf = (from: string) => path + queryText({ ...selection, ...filters, cursor: from, logicalTypes: "true" });
   const url = cursor === undefined ? undefined : urlOf(cursor);
 
@@ -50,22 +52,31 @@ export function useFollowing({ topic, partition, filters, cursor, isOn, isHeld }
     const duplicates = new DuplicateFilter();
     let received: Row[] = [];
     let source: EventSource;
+    let retry: ReturnType<typeof setTimeout> | undefined;
+    const stop = new AbortController();
+    const reopen = async (resumeUrl: string) => {
+      const rejection = await findRejection(resumeUrl, stop.signal);
+      if (stop.signal.aborted) return;
+      if (rejection === null) retry = setTimeout(() => open(resumeUrl), RETRY_MS);
+      else setStatus({ state: "ended", error: rejection.message });
+    };
     const open = (openedUrl: string) => {
       let resumeUrl = openedUrl;
       const receive = (row: Row, { lastEventId }: MessageEvent) => {
         if (!isRecord(row) || duplicates.isNew(row)) received.push(row);
         if (lastEventId !== "") resumeUrl = urlOf(lastEventId);
       };
-      source = new EventSource(openedUrl);
+      source = new EventSource(`api/${openedUrl}`);
       source.onopen = () => {
         setStatus({ state: "on", error: "" });
         setOffline([]);
       };
       source.onerror = () => {
-        const isEnded = source.readyState === EventSource.CLOSED;
-        setStatus({ state: isEnded ? "ended" : "broken", error: "" });
+        setStatus({ state: "broken", error: "" });
+        // The browser gives up after any error status, including the 503 of a node that is still starting.
+        if (source.readyState === EventSource.CLOSED) return void reopen(resumeUrl);
         // The browser would reconnect at the first cursor, and the node would report the same gaps again.
-        if (isEnded || resumeUrl === openedUrl) return;
+        if (resumeUrl === openedUrl) return;
         source.close();
         open(resumeUrl);
       };
@@ -91,6 +102,8 @@ export function useFollowing({ topic, partition, filters, cursor, isOn, isHeld }
     const timer = setInterval(() => update(held.current), PAUSE_MS);
     return () => {
       clearInterval(timer);
+      clearTimeout(retry);
+      stop.abort();
       source.close();
       update(() => false);
       setStatus({ state: "stopped", error: "" });
@@ -99,4 +112,15 @@ export function useFollowing({ topic, partition, filters, cursor, isOn, isHeld }
 
   const show = () => setArrivals(showWaiting);
   return { ...(url === followed.current ? arrivals : NO_ARRIVALS), ...status, offline, show };
+}
+
+/** Returns why the node rejects a stream, which `EventSource` does not report, or null if a retry can succeed. */
+async function findRejection(url: string, signal: AbortSignal): Promise<RequestError | null> {
+  try {
+    await (await send(url, { signal })).body?.cancel();
+    return null;
+  } catch (error) {
+    const failure = asRequestError(error);
+    return failure.status >= 400 && failure.status < 500 && failure.status !== 429 ? failure : null;
+  }
 }

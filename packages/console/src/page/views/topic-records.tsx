@@ -181,7 +181,7 @@ function StatusLine({ pages, following, isSearching, children }: StatusLineProps
       <span role="status">
         {state === "on" && followingText(offline)}
         {state === "broken" && "The node is not responding. Reconnecting…"}
-        {state === "ended" && (following.error || "The node closed the stream. Press Follow to continue.")}
+        {state === "ended" && following.error}
         {state === "stopped" && "Stopped following. Newer records are not shown."}
         {state === "off" && isSearching && !pages.isLoading && searchSummary(pages)}
         {state === "off" && pages.isLoading && isSearching && "Searching…"}
