@@ -29,6 +29,18 @@ test("pages backward from the newest record and forward from a position", async 
   await expect.poll(() => page.locator(FIRST).textContent()).toBe("2:219");
 });
 
+test.each(["Enter", "blur"])("asks for the time of a date that has none, on %s", async (trigger) => {
+  const { page } = await visit("#/topics/orders?from=time");
+  const field = page.getByLabel("Time", { exact: true });
+  const message = page.getByText("Enter a complete date and time.");
+  await field.pressSequentially("12122026");
+  await (trigger === "blur" ? field.blur() : page.keyboard.press(trigger));
+  await message.waitFor();
+  await field.fill("2026-12-24T06:30:01");
+  await message.waitFor({ state: "detached" });
+  await expect.poll(() => page.url()).toContain("time=2026-12-24T06%3A30%3A01Z");
+});
+
 test("a search reports how many records it scanned", async () => {
   const { page } = await visit("#/topics/orders?from=oldest");
   await page.getByRole("searchbox", { name: "Search records" }).fill("Trieste");

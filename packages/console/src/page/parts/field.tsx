@@ -24,12 +24,17 @@ export function Field({ label, value, onChange, problemOf, type = "text", placeh
     setProblem(null);
   }, [value]);
   const renderedAt = location.hash;
-  const commit = (entered: string) => {
+  const commit = ({ value: entered, validity }: HTMLInputElement) => {
     // Back removes the input, which fires its change event. Committing then would restore the address that was left.
     if (location.hash !== renderedAt) return;
-    const found = problemOf?.(entered) ?? null;
+    const isIncomplete = type === "datetime-local" && validity.badInput;
+    const found = isIncomplete ? "Enter a complete date and time." : (problemOf?.(entered) ?? null);
     setProblem(found);
     if (found === null) onChange(entered);
+  };
+  // An incomplete date has the same value as an empty one, so no change event fires between the two.
+  const recheck = (input: HTMLInputElement) => {
+    if (type === "datetime-local" && (input.validity.badInput || problem !== null)) commit(input);
   };
   return (
     <>
@@ -49,7 +54,9 @@ export function Field({ label, value, onChange, problemOf, type = "text", placeh
           value={text}
           onInput={(event) => setText(event.currentTarget.value)}
           aria-invalid={problem !== null}
-          onChange={(event) => commit(event.currentTarget.value)}
+          onChange={(event) => commit(event.currentTarget)}
+          onBlur={(event) => recheck(event.currentTarget)}
+          onKeyDown={(event) => event.key === "Enter" && recheck(event.currentTarget)}
         />
       </label>
       <FormError message={problem} />
