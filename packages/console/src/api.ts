@@ -169,6 +169,7 @@ export interface TopicList {
     readonly partitionCount: number;
     readonly replicationFactor: number;
     readonly underReplicated: number;
+    readonly underMinIsr: number;
     readonly offline: number;
     /** Present for a mirror topic. */
     readonly isReadOnly?: true;
@@ -207,6 +208,8 @@ export interface TopicDetails {
     readonly leader: number | null;
     readonly replicas: readonly number[];
     readonly isr: readonly number[];
+    /** Present if too few replicas are in sync for writes with `acks=all`. */
+    readonly isUnderMinIsr?: true;
     /** Null if the leader did not respond. */
     readonly startOffset: string | null;
     readonly endOffset: string | null;

@@ -1,6 +1,6 @@
 /** What a page shows is current and complete, or is marked. */
 import { expect, test } from "vitest";
-import type { RecordList, TopicDetails } from "../src/api.ts";
+import type { RecordList, TopicDetails, TopicList } from "../src/api.ts";
 import { browserSessions, heading } from "./visit.ts";
 
 const visit = browserSessions();
@@ -87,4 +87,20 @@ test("shows that a reset preview is loading, and keeps the case of a name in its
   offline.resolve();
   expect(await page.getByRole("dialog").getByRole("alert").innerText()).toBe("logs-0 has no leader.");
   expect(await page.getByText("Loading the preview…").count()).toBe(0);
+});
+
+test("distinguishes partitions under min ISR from under-replicated ones", async () => {
+  const { page, go } = await visit("#/");
+  await page.route(/api\/topics(\/orders)?(\?|$)/, async (route) => {
+    const body: Partial<TopicList & TopicDetails> = await (await route.fetch()).json();
+    const topics = body.topics?.map((each) => ({ ...each, underMinIsr: each.underReplicated }));
+    const partitions = body.partitions?.map((each) => ({ ...each, isUnderMinIsr: each.isr.length < 3 }));
+    await route.fulfill({ json: { ...body, topics, partitions } });
+  });
+  await go("#/topics");
+  await page.getByRole("row", { name: /^orders 1 under min ISR/ }).waitFor();
+  await go("#/topics/orders/partitions");
+  await page.getByRole("row", { name: /^3 under min ISR/ }).waitFor();
+  expect(await page.getByRole("row", { name: /under min ISR/ }).count()).toBe(1);
+  await page.unrouteAll({ behavior: "ignoreErrors" });
 });

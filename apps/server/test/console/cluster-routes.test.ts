@@ -51,7 +51,15 @@ test("lists topics by name, with search and paging", async () => {
   expect(await names("?search=ORDERS")).toEqual([2, ["Orders.old", "orders"]]);
   expect(await names("?offset=1&limit=1")).toEqual([3, ["orders"]]);
   expect((await browser.get("/api/topics?search=pay")).body.topics).toEqual([
-    { name: "payments", isInternal: false, partitionCount: 2, replicationFactor: 1, underReplicated: 0, offline: 0 },
+    {
+      name: "payments",
+      isInternal: false,
+      partitionCount: 2,
+      replicationFactor: 1,
+      underReplicated: 0,
+      underMinIsr: 0,
+      offline: 0,
+    },
   ]);
   expect((await browser.get("/api/topics?limit=many")).status).toBe(400);
 });

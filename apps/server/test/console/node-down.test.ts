@@ -41,6 +41,13 @@ test("lists an offline node and its unavailable partitions, and still reads the 
   }, WAIT);
   const { body } = await browser.get("/api/topics?search=alone");
   expect(body.topics).toMatchObject([{ underReplicated: 0, offline: 1 }]);
+  expect((await browser.get("/api/topics?search=r&internal=false")).body.topics).toMatchObject([
+    { name: "careful", underReplicated: 2, underMinIsr: 2 },
+    { name: "orders", underReplicated: 3, underMinIsr: 0 },
+  ]);
+  const marked = [{ isUnderMinIsr: true }, { isUnderMinIsr: true }];
+  expect((await browser.get("/api/topics/careful")).body.partitions).toMatchObject(marked);
+  expect((await browser.get("/api/topics/orders")).body.partitions[0]).not.toHaveProperty("isUnderMinIsr");
   const orders = await browser.get("/api/topics/orders/records");
   expect(orders.body.records).toHaveLength(3);
   const { partitions } = (await browser.get("/api/topics/alone")).body;

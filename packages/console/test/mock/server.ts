@@ -171,6 +171,7 @@ export class MockServer {
         partitionCount,
         replicationFactor: 3,
         underReplicated: name === "orders" ? 1 : 0,
+        underMinIsr: 0,
         offline: 0,
       };
     });

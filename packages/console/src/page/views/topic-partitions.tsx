@@ -49,8 +49,9 @@ function offset(text: string | null) {
   return text === null ? "unknown" : count(text);
 }
 
-function PartitionState({ partition: { leader, replicas, isr } }: { partition: Partition }) {
+function PartitionState({ partition: { leader, replicas, isr, isUnderMinIsr } }: { partition: Partition }) {
   if (leader === null) return <State tone="bad">offline</State>;
+  if (isUnderMinIsr) return <State tone="bad">under min ISR</State>;
   const missing = replicas.length - isr.length;
   if (missing > 0) return <State tone="warn">out of sync: {missing === 1 ? "1 replica" : `${missing} replicas`}</State>;
   return <State tone="good">in sync</State>;

@@ -98,6 +98,7 @@ export function TopicsView({ query }: { query: Query }) {
 
 function TopicState({ topic }: { topic: Topic }) {
   if (topic.offline > 0) return <State tone="bad">{count(topic.offline)} offline</State>;
+  if (topic.underMinIsr > 0) return <State tone="bad">{count(topic.underMinIsr)} under min ISR</State>;
   if (topic.underReplicated > 0) return <State tone="warn">{count(topic.underReplicated)} under-replicated</State>;
   return <State tone="good">{topic.isInternal ? "in sync, internal" : "in sync"}</State>;
 }

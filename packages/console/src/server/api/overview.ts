@@ -1,7 +1,8 @@
 import { describeCluster, errorCodes } from "@chronik/kafka-protocol";
 import type { Overview } from "../../api.ts";
 import type { ApiRequest } from "./api-request.ts";
-import { type DescribedTopic, isOffline, isUnderReplicated } from "./described-topic.ts";
+import { isOffline, isUnderReplicated } from "./described-topic.ts";
+import { findUnderMinIsr } from "./under-min-isr.ts";
 
 const CONTROLLER_UNKNOWN = -1;
 
@@ -39,7 +40,7 @@ export async function readOverview({ cluster, facts, minIsr }: ApiRequest): Prom
       total: partitions.length,
       inSync: partitions.filter((each) => !isUnderReplicated(each) && !isOffline(each)).length,
       underReplicated: partitions.filter(isUnderReplicated).length,
-      underMinIsr: await countUnderMinIsr({ cluster, facts, minIsr }, seen),
+      underMinIsr: (await findUnderMinIsr({ cluster, facts, minIsr }, seen)).size,
       offline: partitions.filter(isOffline).length,
     },
     rates: facts.rates,
@@ -52,20 +53,6 @@ function stateOf(nodeId: number, isFenced: boolean, facts: ApiRequest["facts"]):
   if (facts.stalledNodes.includes(nodeId)) return "diskStalled";
   if (facts.fullNodes.includes(nodeId)) return "diskFull";
   return isFenced ? "fenced" : "online";
-}
-
-/** Only topics with under-replicated partitions need a lookup, because the minimum is capped at the replica count. */
-async function countUnderMinIsr(
-  { cluster, facts, minIsr }: Pick<ApiRequest, "cluster" | "facts" | "minIsr">,
-  topics: readonly DescribedTopic[],
-): Promise<number> {
-  const underReplicated = topics.filter(({ partitions }) => partitions.some(isUnderReplicated));
-  const names = underReplicated.map(({ name }) => name!);
-  const wantedOf = await minIsr.of(cluster, names, facts.minInsyncReplicas);
-  return underReplicated.flatMap(({ name, partitions }) => {
-    const wanted = wantedOf(name!);
-    return partitions.filter(({ isrNodes, replicaNodes }) => isrNodes.length < Math.min(wanted, replicaNodes.length));
-  }).length;
 }
 
 function countOf(ids: readonly number[]): Map<number, number> {

@@ -6,6 +6,7 @@ import { type ApiRequest, pageIn, paginate } from "./api-request.ts";
 import { readTopicConfigs } from "./configs.ts";
 import { describeTopic } from "./described-topic.ts";
 import { lookUpOffsets } from "./offsets.ts";
+import { findUnderMinIsr } from "./under-min-isr.ts";
 
 const PARTITIONS_MAX = 1000;
 
@@ -13,14 +14,17 @@ const PARTITIONS_MAX = 1000;
 export async function readTopic(request: ApiRequest, [name]: readonly string[]): Promise<TopicDetails> {
   const { cluster, facts, query } = request;
   const page = pageIn(query, PARTITIONS_MAX);
-  const { topicId, partitions } = await describeTopic(cluster, name!);
+  const topic = await describeTopic(cluster, name!);
+  const { topicId, partitions } = topic;
   const shown = paginate(partitions, page).map((each) => ({ ...each, topic: name!, partition: each.partitionIndex }));
-  const [starts, ends, gaps, configs] = await Promise.all([
+  const [starts, ends, gaps, configs, underMinIsr] = await Promise.all([
     lookUpOffsets(cluster, shown, { timestamp: EARLIEST }),
     lookUpOffsets(cluster, shown, { timestamp: LATEST }),
     readOffsetGaps(cluster, shown),
     configsUnlessDenied(request, name!),
+    findUnderMinIsr(request, [topic]),
   ]);
+  const numbersUnderMinIsr = new Set(Array.from(underMinIsr, ({ partitionIndex }) => partitionIndex));
   const copiedConfigs = facts.readOnlyTopics?.get(name!);
   return {
     name: name!,
@@ -34,6 +38,7 @@ export async function readTopic(request: ApiRequest, [name]: readonly string[]):
         leader: each.leaderId < 0 ? null : each.leaderId,
         replicas: each.replicaNodes,
         isr: each.isrNodes,
+        ...(numbersUnderMinIsr.has(each.partition) && { isUnderMinIsr: true as const }),
         startOffset: start?.toString() ?? null,
         endOffset: end?.toString() ?? null,
         recordCount: isKnown ? String(countOffsets(gaps.get(keyOf(each)), start, end)) : null,

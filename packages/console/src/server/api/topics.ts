@@ -1,14 +1,16 @@
 import { errorCodes } from "@chronik/kafka-protocol";
 import type { TopicList } from "../../api.ts";
 import { type ApiRequest, booleanIn, pageIn, paginate } from "./api-request.ts";
-import { type DescribedTopic, isOffline, isUnderReplicated } from "./described-topic.ts";
+import { type DescribedPartition, type DescribedTopic, isOffline, isUnderReplicated } from "./described-topic.ts";
+import { findUnderMinIsr } from "./under-min-isr.ts";
 
 const TOPICS_MAX = 100;
 
 /** `GET topics` */
 export async function listTopics(request: ApiRequest): Promise<TopicList> {
   const { topics, ...counts } = await findTopicPage(request);
-  return { ...counts, topics: topics.map((topic) => summaryOf(topic, request)) };
+  const underMinIsr = await findUnderMinIsr(request, topics);
+  return { ...counts, topics: topics.map((topic) => summaryOf(topic, request, underMinIsr)) };
 }
 
 /** Returns the page of topics that the query selects. */
@@ -38,6 +40,7 @@ export async function listTopicNames({ cluster }: ApiRequest): Promise<string[]>
 function summaryOf(
   { name, isInternal, partitions }: DescribedTopic,
   { facts }: ApiRequest,
+  underMinIsr: ReadonlySet<DescribedPartition>,
 ): TopicList["topics"][number] {
   return {
     name: name!,
@@ -45,6 +48,7 @@ function summaryOf(
     partitionCount: partitions.length,
     replicationFactor: partitions[0]?.replicaNodes.length ?? 0,
     underReplicated: partitions.filter(isUnderReplicated).length,
+    underMinIsr: partitions.filter((each) => underMinIsr.has(each)).length,
     offline: partitions.filter(isOffline).length,
     ...(facts.readOnlyTopics?.has(name!) && { isReadOnly: true }),
   };
