@@ -5,7 +5,7 @@ import { licenses } from "../../config/tsup.licenses.ts";
 
 const PAGE = "../../packages/console/src/page";
 
-/** Builds the console's static assets: a page, a script and a style sheet. */
+/** Builds the console's static assets: a page, its script and style sheet, and the script that draws the timeline. */
 export async function buildConsolePage(directory = "dist/console"): Promise<void> {
   mkdirSync(directory, { recursive: true });
   await build({
@@ -15,6 +15,8 @@ export async function buildConsolePage(directory = "dist/console"): Promise<void
     ],
     outdir: directory,
     bundle: true,
+    splitting: true,
+    chunkNames: "[name]",
     minify: true,
     format: "esm",
     charset: "utf8",

@@ -73,7 +73,7 @@ test("keyboard navigation moves the focus to the top of the new view", async () 
 test("the page is a small download", async () => {
   const directory = fileURLToPath(new URL("../../../apps/server/dist/console/", import.meta.url));
   const files = await Promise.all(
-    ["index.html", "console.js", "console.css"].map((name) => readFile(directory + name)),
+    ["index.html", "console.js", "chunk.js", "console.css"].map((name) => readFile(directory + name)),
   );
   const size = files.reduce((total, file) => total + gzipSync(file).length, 0);
   expect(size).toBeLessThan(DOWNLOAD_MAX);

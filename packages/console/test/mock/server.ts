@@ -13,6 +13,8 @@ const PAGE = fileURLToPath(new URL("../../../../apps/server/dist/console/", impo
 const FILES: Readonly<Record<string, string>> = {
   "/": "index.html",
   "/console/console.js": "console.js",
+  "/console/chunk.js": "chunk.js",
+  "/console/draw.js": "draw.js",
   "/console/console.css": "console.css",
 };
 const TYPES = { html: "text/html; charset=utf-8", js: "text/javascript", css: "text/css" };

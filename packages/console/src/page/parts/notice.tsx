@@ -46,7 +46,7 @@ export function Loaded<T>({ of, children }: { of: Live<T>; children: (data: T) =
   );
 }
 
-export function Failure({ error, retry }: { error: RequestError; retry?: () => void }) {
+export function Failure({ error, retry }: { error: Pick<RequestError, "message">; retry?: () => void }) {
   return (
     <div class="failure" role="alert">
       <p>{error.message}</p>

@@ -1,6 +1,6 @@
-import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ClusterTimeline } from "../../api.ts";
-import { drawTimeline, type TimelineDrawing } from "../../timeline/draw.ts";
+import type { drawTimeline, TimelineDrawing } from "../../timeline/draw.ts";
 import { linkTo, parseAddress, type Query } from "../address.ts";
 import { useLive } from "../live.ts";
 import { replaceAddress } from "../navigation.ts";
@@ -22,6 +22,7 @@ export function TimelineView({ query }: { query: Query }) {
   );
   const timeline = useLive("timeline", range.kind === "last" ? EVERY_MS : null, read);
   const described = useMemo(() => timeline.data && withSentences(timeline.data), [timeline.data]);
+  const { draw, error } = useDrawingCode();
   const tabs = SPANS.map(({ last, minutes, name }) => ({
     name,
     href: linkTo(["timeline"], { last }),
@@ -33,10 +34,23 @@ export function TimelineView({ query }: { query: Query }) {
         <h1>Timeline</h1>
       </div>
       <Tabs label="Time range" tabs={tabs} />
-      {described !== undefined && <Drawn timeline={described} query={query} />}
+      {described !== undefined && draw !== undefined && <Drawn timeline={described} query={query} draw={draw} />}
+      {error !== undefined && <Failure error={error} retry={() => location.reload()} />}
       {timeline.error !== undefined && <Failure error={timeline.error} retry={timeline.reload} />}
     </>
   );
+}
+
+/** Loads the code that draws the timeline on demand, because it would be a sixth of the page. */
+function useDrawingCode(): { draw?: typeof drawTimeline; error?: Error } {
+  const [state, setState] = useState<ReturnType<typeof useDrawingCode>>({});
+  useEffect(() => {
+    import("../../timeline/draw.ts").then(
+      (code) => setState({ draw: code.drawTimeline }),
+      (cause) => setState({ error: new Error("The code of the timeline could not be loaded.", { cause }) }),
+    );
+  }, []);
+  return state;
 }
 
 function withSentences(timeline: ClusterTimeline): ClusterTimeline {
@@ -47,7 +61,7 @@ function isSame(one: Query, other: Query): boolean {
   return linkTo([], one) === linkTo([], other);
 }
 
-function Drawn({ timeline, query }: { timeline: ClusterTimeline; query: Query }) {
+function Drawn({ timeline, query, draw }: { timeline: ClusterTimeline; query: Query; draw: typeof drawTimeline }) {
   const container = useRef<HTMLDivElement>(null);
   const drawing = useRef<TimelineDrawing>(undefined);
   const latest = useRef({ timeline, query });
@@ -58,7 +72,7 @@ function Drawn({ timeline, query }: { timeline: ClusterTimeline; query: Query })
   // A layout effect, so that the drawing's callbacks never refer to an outdated state.
   useLayoutEffect(() => {
     const window = shownIn(latest.current.query);
-    drawing.current = drawTimeline(container.current!, latest.current.timeline, {
+    drawing.current = draw(container.current!, latest.current.timeline, {
       ...(window === undefined ? {} : { window }),
       onWindow: (shown) => {
         const { query: before, timeline: whole } = latest.current;
