@@ -4,6 +4,8 @@ import type { ApiRequest } from "./api-request.ts";
 import { readHealth } from "./health.ts";
 import { MinIsr } from "./min-isr.ts";
 
+const CLUSTER = { brokers: [], clusterAuthorizedOperations: -1 };
+
 /** Returns a request to a cluster without topics. */
 function requestTo(cluster: object): ApiRequest {
   const describe = async () => ({ topics: [] });
@@ -15,7 +17,7 @@ it("reports a failed data directory as chronik status does, and keeps the other 
   const health = { metadataIndex: 1, voters: [1], toleratedFailures: 0, findings: [finding] };
   const cluster = {
     brokers: async () => [1],
-    request: async () => ({ results: [{ errorCode: errorCodes.KAFKA_STORAGE_ERROR }], health, brokers: [] }),
+    request: async () => ({ results: [{ errorCode: errorCodes.KAFKA_STORAGE_ERROR }], health, ...CLUSTER }),
     checkResponse() {},
   };
   expect(await readHealth(requestTo(cluster))).toMatchObject({
@@ -31,7 +33,7 @@ it("reports a disk as full or filling up when chronik status does, before a writ
     async request(nodeId: number, api: unknown) {
       if (api === describeConfigs) return { results: [{ configs: [{ value: nodeId === 3 ? "20" : "10" }] }] };
       const usableBytes = nodeId === 2 ? 20e6 : 60e6;
-      return { results: [{ errorCode: errorCodes.NONE, totalBytes: 400e6, usableBytes }], health, brokers: [] };
+      return { results: [{ errorCode: errorCodes.NONE, totalBytes: 400e6, usableBytes }], health, ...CLUSTER };
     },
     checkResponse() {},
   };
