@@ -45,7 +45,7 @@ test("produces one record for repeated clicks, also after the response, and anot
 });
 
 test.for([
-  // The browser repeats the request by itself.
+  // The browser automatically sends the request again.
   ["disconnect", 2],
   ["gatewayError", 1],
 ] as const)("after a %s, says that the record may have been written, and writes it once", async ([fault, sent]) => {
