@@ -79,6 +79,7 @@ export {
   newestReport,
   rankFindings,
 } from "./health.ts";
+export { inTurn } from "./in-turn.ts";
 export { isDiskLow } from "./low-disk.ts";
 // Mirrors.
 export * from "./mirror/mirror.ts";

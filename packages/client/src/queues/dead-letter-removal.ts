@@ -2,24 +2,15 @@
 import { mergeRanges, type RedriveProgress, redriveGroupId } from "@chronik/kafka-protocol/internal";
 import { ClientError } from "../client-error.ts";
 import type { Cluster } from "../cluster.ts";
+import { inTurn } from "../in-turn.ts";
 import { type DeadLetterLog, idOf, readPages } from "./dead-letter-log.ts";
 import type { FoundLetter } from "./dead-letters.ts";
 import type { QueueName } from "./names.ts";
 import { checkProgressSize } from "./redrive-progress.ts";
 
-/** The latest call for each queue. */
-const turns = new Map<string, Promise<unknown>>();
-
 /** Runs the calls of this process for one queue in order, so that they neither repeat nor undo each other. */
-export async function inTurn<Result>({ topic, group }: QueueName, work: () => Promise<Result>): Promise<Result> {
-  const key = redriveGroupId(topic, group);
-  const turn = (turns.get(key) ?? Promise.resolve()).then(work, work);
-  turns.set(key, turn);
-  try {
-    return await turn;
-  } finally {
-    if (turns.get(key) === turn) turns.delete(key);
-  }
+export function removeInTurn<Result>({ topic, group }: QueueName, work: () => Promise<Result>): Promise<Result> {
+  return inTurn(redriveGroupId(topic, group), work);
 }
 
 /** @throws ClientError if the dead letter is not the one that the caller has seen with this time. */

@@ -3,7 +3,7 @@ import { ClientError } from "../client-error.ts";
 import { type Cluster, RETRY_TIMEOUT_MS } from "../cluster.ts";
 import { findPartitions } from "../topics/partitions.ts";
 import { checkLimit, type DeadLetterLog, openDeadLetterLogs, readPages } from "./dead-letter-log.ts";
-import { checkTime, inTurn, rangesToRemove } from "./dead-letter-removal.ts";
+import { checkTime, rangesToRemove, removeInTurn } from "./dead-letter-removal.ts";
 import { searchLogs } from "./dead-letters.ts";
 import { freeIdsOfDeadJobs } from "./delayed-job-changes.ts";
 import { checkJobId } from "./job-entry.ts";
@@ -48,7 +48,7 @@ export async function discardDeadLetters(
   else if (selection.limit !== 0) checkLimit(selection.limit ?? Number.POSITIVE_INFINITY);
   await findPartitions(cluster, queue.topic);
   const partitions = new PartialRead();
-  const discarded = await inTurn(queue, async () => {
+  const discarded = await removeInTurn(queue, async () => {
     const logs = (await openDeadLetterLogs(cluster, queue, partitions, RETRY_TIMEOUT_MS)) ?? [];
     return selection.all === true
       ? discardAll(cluster, logs, partitions, selection.limit ?? Number.POSITIVE_INFINITY)

@@ -8,7 +8,7 @@ import { isTooLarge } from "../records/write-batch.ts";
 import { findPartitions, type TopicPartition } from "../topics/partitions.ts";
 import { redriveRecord } from "./dead-letter-headers.ts";
 import { checkLimit, type DeadLetterLog, idOf, isRemaining, openDeadLetterLogs, readPages } from "./dead-letter-log.ts";
-import { checkTime, inTurn, rangesToRemove } from "./dead-letter-removal.ts";
+import { checkTime, rangesToRemove, removeInTurn } from "./dead-letter-removal.ts";
 import { findInLogs, unknownDeadLetter } from "./dead-letters.ts";
 import type { QueueName } from "./names.ts";
 import { checkComplete, PartialRead, type PartialResult } from "./partial-read.ts";
@@ -68,7 +68,7 @@ export async function redrive(
   const run = new Redrive(cluster, { topic, group }, { isCompacted, count: targets.length, offline }, partitions);
   const start = () => (id === undefined ? run.sendAll(logs, limit, signal) : run.sendOne(logs, id, timeMs));
   try {
-    await inTurn({ topic, group }, start);
+    await removeInTurn({ topic, group }, start);
     const result = run.result();
     // The default dead-letter topic is found for a mistyped group too.
     const isSuspect = result.sent + result.skipped === 0 && group !== topic;

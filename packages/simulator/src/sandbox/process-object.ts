@@ -46,6 +46,8 @@ export function installProcessObject(): void {
       },
       configurable: true,
     });
+    // With this, `@chronik/queue` keeps the state of its module apart for each process.
+    Object.defineProperty(object, Symbol.for("chronik.simulatedProcess"), { get: currentProcess, configurable: true });
     intercept(
       object,
       "cwd",

@@ -36,6 +36,20 @@ describe("unmodified clients pass under the default faults, repeatably", { tags:
   });
 });
 
+it("lets a process set up a queue after another has exited during its setup", { tags: "long" }, async () => {
+  const service = async ({ brokers, store }: ProcessContext) => {
+    const queue = new Queue("jobs", { brokers });
+    if (!(await store.get("hasExited"))) {
+      await store.set("hasExited", true);
+      setTimeout(() => process.exit(1), 1);
+    }
+    await queue.setup();
+    await store.set("isSetUp", true);
+    await queue.close();
+  };
+  await runOnce(service, { check: ({ store }) => expect(store.get("isSetUp")).toBe(true) });
+});
+
 describe("a connection to a broker", { tags: "long" }, () => {
   const user = { username: "me", password: "secret" };
   const platformatic = ({ brokers }: ProcessContext, options: object) =>
