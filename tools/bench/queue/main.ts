@@ -57,6 +57,8 @@ interface Figures {
   /** The following are measured with the delayed jobs. */
   readonly loadedJobsPerSecond: number;
   readonly memoryGrowthBytes: number;
+  /** Directly after the last job was added, so it includes the garbage of that load. */
+  readonly addingGrowthBytes: number;
   readonly reads: ReadTimes;
   readonly readyMs: number;
   readonly schedulingMs: number;
@@ -86,9 +88,11 @@ async function measure(systems: readonly System[], signal: AbortSignal): Promise
   const rates = await takeTurns(systems, { rounds, unit: "jobs/s" }, throughput);
   const bytesBefore = systems.map((system) => system.residentBytes());
   const reads: ReadTimes[] = [];
+  const bytesAfterAdding: number[] = [];
   for (const system of systems) {
     console.error(`${system.name}: adding ${formatInteger(delayed)} delayed jobs`);
     const ids = await withClient(system, (client) => addDelayedJobs(client, delayed, signal));
+    bytesAfterAdding.push(system.residentBytes());
     console.error(`${system.name}: reading delayed jobs`);
     reads.push(await withClient(system, (client) => measureReads(client, delayed, ids)));
   }
@@ -102,6 +106,7 @@ async function measure(systems: readonly System[], signal: AbortSignal): Promise
       loadedJobsPerSecond: loadedRates[index]!,
       // Both readings follow the same load of immediate jobs.
       memoryGrowthBytes: system.residentBytes() - bytesBefore[index]!,
+      addingGrowthBytes: bytesAfterAdding[index]! - bytesBefore[index]!,
       reads: reads[index]!,
       ...(await measureRestart(system, delayed)),
       restartedGrowthBytes: system.residentBytes() - bytesAtStart[index]!,
@@ -122,6 +127,7 @@ function formatTable(summary: readonly Figures[]): string {
     `With ${formatInteger(delayed)} jobs delayed by one to two days, in random order:`,
     row("  immediate jobs per second", ({ loadedJobsPerSecond }) => formatInteger(loadedJobsPerSecond)),
     row("  growth of the server's resident memory", (each) => `${formatInteger(each.memoryGrowthBytes / 1e6)} MB`),
+    row("  the same, directly after adding them", (each) => `${formatInteger(each.addingGrowthBytes / 1e6)} MB`),
     readRow(`  first page of ${PAGE_JOBS} jobs`, "firstPage"),
     readRow("  the page after 90% of the jobs", "deepPage"),
     readRow("  lookup of a job by id", "hit"),

@@ -3,6 +3,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { setEnvironmentData } from "node:worker_threads";
 import { externalBytes, garbageCheck, HAS_PLENTY_OF_MEMORY, newGarbageCheck } from "../adapters/garbage.ts";
+import { releaseMemoryWhenIdle } from "../adapters/idle-memory.ts";
 import type { GarbageAllowance } from "../config/memory-shares.ts";
 
 /**
@@ -22,9 +23,10 @@ export function tuneV8(garbage: GarbageAllowance = "much"): void {
   setFlagsFromString("--expose-gc");
   setEnvironmentData(HAS_PLENTY_OF_MEMORY, garbage === "much");
   if (garbage === "much") setFlagsFromString(COLLECT_LESS_OFTEN);
+  const gc = runInNewContext("gc");
+  releaseMemoryWhenIdle(gc);
   if (garbage !== "little") return;
   setFlagsFromString(COLLECT_MORE_OFTEN);
-  const gc = runInNewContext("gc");
   setInterval(garbageCheck(externalBytes, gc), GARBAGE_CHECK_MS).unref();
   setInterval(newGarbageCheck(gc), NEW_GARBAGE_CHECK_MS).unref();
 }
