@@ -38,7 +38,13 @@ test("warns on any view while its node's metadata may be outdated", async () => 
 
 test("the layout does not shift when data updates", async () => {
   const { page, mock } = await visit("#/");
+  // A shift is reported with the frame that shows it, so the second frame follows all earlier reports.
+  const untilPainted = () =>
+    page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await heading(page, "All partitions are in sync").waitFor();
   await page.getByText("1,260").waitFor();
+  await expect.poll(() => page.locator(".loading").count(), { timeout: TIMEOUT_MS }).toBe(0);
+  await untilPainted();
   await page.evaluate(() => {
     Object.assign(window, { moved: 0 });
     new PerformanceObserver((list) => {
@@ -52,6 +58,7 @@ test("the layout does not shift when data updates", async () => {
   await page.getByText("1,204,511/s").waitFor();
   mock.state.isBroken = true;
   await page.getByText("Showing the last known data").first().waitFor();
+  await untilPainted();
   expect(await page.evaluate(() => (window as unknown as { moved: number }).moved)).toBe(0);
 });
 

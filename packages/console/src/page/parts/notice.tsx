@@ -1,5 +1,5 @@
 import { type ComponentChildren, createContext } from "preact";
-import { useContext, useEffect } from "preact/hooks";
+import { useContext, useLayoutEffect } from "preact/hooks";
 import { zonedTime } from "../format.ts";
 import type { Live } from "../live.ts";
 import type { RequestError } from "../request.ts";
@@ -33,7 +33,8 @@ export function NoneYet({ noun, command, children }: { noun: string; command: st
 export function Loaded<T>({ of, children }: { of: Live<T>; children: (data: T) => ComponentChildren }) {
   const { data, error, isOld, readAtMs, reload } = of;
   const report = useContext(UnreachableNode);
-  useEffect(() => (readAtMs === undefined ? undefined : report?.(readAtMs)), [report, readAtMs]);
+  // Before the paint, so that the notice appears with its time and does not grow afterward.
+  useLayoutEffect(() => (readAtMs === undefined ? undefined : report?.(readAtMs)), [report, readAtMs]);
   if (data === undefined && error === undefined) return <p class="loading">Loading…</p>;
   if (data === undefined || (error !== undefined && error.status !== 0 && isOld)) {
     return <Failure error={error!} retry={reload} />;
