@@ -2,7 +2,8 @@
 import { getHeapStatistics } from "node:v8";
 import { garbageCheck } from "./garbage.ts";
 
-const CHECK_MS = 5000;
+/** Long enough that a load with short pauses keeps its memory and its optimized code. */
+const CHECK_MS = 30_000;
 /** The share of the time that the event loop of an idle node may be busy. */
 const IDLE_UTILIZATION_MAX = 0.05;
 const GARBAGE_BYTES_MAX = 32 * 1024 * 1024;
