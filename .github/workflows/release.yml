@@ -181,12 +181,12 @@ jobs:
           npm run release
 
   # No job waits for this one, so its failure cannot leave a version on npm without an image.
-  github-releases:
+  github-release:
     needs: npm
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
-      contents: write # The tag and the GitHub release of each package.
+      contents: write # The GitHub release of the pushed tag.
     steps:
       - uses: actions/checkout@v6
         with:
@@ -195,7 +195,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version-file: .node-version
-      - run: node tools/release/github-releases.ts
+      - run: node tools/release/github-release.ts
         env:
           GITHUB_TOKEN: ${{ github.token }}
 
