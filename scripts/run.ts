@@ -30,7 +30,7 @@ const checks = {
   windows: "Run the server on Node.js for Windows, under Wine (needs Wine)",
   console: "Test the console in Chromium, including keyboard use and small screens",
   examples: "Run the examples, the guides and the files in deploy/",
-  reference: "Check that the generated reference pages match the code; --update regenerates them",
+  reference: "Check the doc comments and the generated reference pages; --update regenerates the pages",
   upgrade: "Open the data of earlier releases, upgrade and roll back their clusters, and run their examples",
   size: "Check the bundle size of raft-core against its limit",
   tests: "Run every test with all its seeds, including real clusters that lose disks, grow and upgrade",

@@ -9,7 +9,7 @@ import { SiteError } from "./src/site-error.ts";
 
 const HELP = `node site/main.ts <command> [options]
 
-  dev       Serve the site, and reload a page when its source changes
+  dev       Serve the site, and reload a page when its source changes; the API pages are generated only at the start
   build     Write the site to site/dist; fail on a dead link or anchor, or a page that the navigation omits
   preview   Serve site/dist
   check     Check the types, build the site with a base path, and test it in Chromium

@@ -1,6 +1,7 @@
 // Builds the site, and verifies its links and its navigation.
 import { rmSync } from "node:fs";
 import { build } from "vitepress";
+import { generateApiPages } from "./api-pages.ts";
 import { collectContent } from "./content.ts";
 import { deadLinks } from "./dead-links.ts";
 import { readEnvironment } from "./environment.ts";
@@ -13,6 +14,7 @@ import { stageDownloads, stagePages } from "./stage.ts";
 export async function buildSite(outDir: string): Promise<void> {
   const { base } = readEnvironment();
   for (const directory of [outDir, STAGE]) rmSync(directory, { recursive: true, force: true });
+  generateApiPages();
   const content = collectContent();
   const omitted = omittedPages().map((path) => `${path}: no index lists this page; add a list item to ${CONTENTS}`);
   failOn("The site cannot be built", [...content.deadLinks, ...omitted]);

@@ -9,8 +9,18 @@ export const DIST = join(SITE, "dist");
 export const WORK = join(SITE, ".cache/dist");
 /** The input of VitePress: one Markdown file per page, at its address, and the downloads in `public/`. */
 export const STAGE = join(WORK, "pages");
+/** The generated API pages, before they are staged. */
+export const API_PAGES = join(WORK, "api");
 
 export const HOME = "site/home.md";
 export const CONTENTS = "docs/README.md";
+export const API_INDEX = "docs/reference/api.md";
+/** The API pages have paths in this directory, although the repository does not have it. */
+export const API_DIRECTORY = "docs/reference/api/";
 
-export const read = (path: string) => readFileSync(join(root, path), "utf8").replaceAll("\r\n", "\n");
+/** Returns the file that holds the content of a path. */
+export function fileOf(path: string): string {
+  return path.startsWith(API_DIRECTORY) ? join(API_PAGES, path.slice(API_DIRECTORY.length)) : join(root, path);
+}
+
+export const read = (path: string) => readFileSync(fileOf(path), "utf8").replaceAll("\r\n", "\n");

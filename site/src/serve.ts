@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type PreviewServer, preview } from "vite";
 import { createServer } from "vitepress";
 import { root } from "../../scripts/bootstrap.mjs";
+import { generateApiPages } from "./api-pages.ts";
 import { collectContent } from "./content.ts";
 import { SITE, STAGE } from "./paths.ts";
 import { SiteError } from "./site-error.ts";
@@ -25,6 +26,7 @@ export async function serveSources(port: number): Promise<void> {
       watched.add(path);
     }
   };
+  generateApiPages();
   rmSync(STAGE, { recursive: true, force: true });
   update();
   const start = async (): Promise<void> => {

@@ -3,7 +3,7 @@ import { addressOf, pageAddress, resolveLink } from "./addresses.ts";
 import { manualPages } from "./content.ts";
 import { linksIn, parse } from "./github-markdown.ts";
 import type { Token } from "./markdown-types.ts";
-import { CONTENTS, read } from "./paths.ts";
+import { API_INDEX, CONTENTS, read } from "./paths.ts";
 
 interface Item {
   readonly text: string;
@@ -18,7 +18,7 @@ interface Group extends Item {
 
 const OPERATIONS = "docs/operations/README.md";
 /** Each of these pages lists the pages of the directory with its name, which appear below it. */
-const NESTED_INDEXES = ["docs/reference/cli.md", "docs/reference/api.md"];
+const NESTED_INDEXES = ["docs/reference/cli.md", API_INDEX];
 const DECISIONS = "docs/internals/adr/README.md";
 
 export function sidebar(): Item[] {

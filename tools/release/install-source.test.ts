@@ -23,9 +23,9 @@ test("either all pages install from a clone, or none does", () => {
   expect(fromClone.length === 0 ? [] : fromNpm).toEqual([]);
 });
 
-test("each page that installs from a clone explains that, and no such explanation survives the switch", () => {
-  const installing = PAGES.filter((path) => read(path).includes(INSTALL_FROM_CLONE));
-  expect(installing.filter((path) => !read(path).includes("Chronik is not on npm yet"))).toEqual([]);
+test("only the README says that Chronik is not on npm, and nothing of that survives the switch", () => {
+  const explaining = PAGES.filter((path) => read(path).includes("Chronik is not on npm yet"));
+  expect(explaining).toEqual(pagesInstallingFromClone(ROOT).length > 0 ? ["README.md"] : []);
   const remains = /not\s+(yet\s+on\s+npm|on\s+npm\s+yet)|path\/to\/chronik\/scripts/;
   const others = PAGES.filter((path) => path !== "docs/internals/releasing.md");
   expect(others.filter((path) => remains.test(installingFromNpm(read(path))))).toEqual([]);

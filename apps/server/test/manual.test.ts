@@ -14,7 +14,7 @@ const commands = new Commands(ROOT);
 
 function problemsOf(page: Page): string[] {
   // The other packages know no configurations: their pages name members of objects.
-  const isLibraryPage = /^packages|^docs.reference.api.(?!server|md)/.test(page.path);
+  const isLibraryPage = page.path.startsWith("packages");
   const configurations = isLibraryPage ? [] : unknownConfigurations(page);
   return [...brokenLinks(page, ROOT), ...commands.unknownOn(page), ...configurations];
 }
@@ -38,7 +38,7 @@ describe("the manual", () => {
   });
 
   it("has contributor recipes that refer only to existing files", () => {
-    const path = "CONTRIBUTING.md";
+    const path = "docs/internals/recipes.md";
     const code = inlineCode({ path, text: readFileSync(join(ROOT, path), "utf8") });
     const files = code.filter((text) => /^[\w-]+\/[\w./-]+\.(ts|mjs|md|proto)$/.test(text));
     const directories = ["", "packages/broker", "packages/broker/src"];
@@ -51,6 +51,8 @@ describe("the manual", () => {
   it.each([
     ["[a page](gone.md)", "there is no docs/gone.md"],
     ["[a place](reference/limits.md#gone)", "docs/reference/limits.md has no heading for #gone"],
+    ["[an API](reference/api.md#gone/queue)", "there is no API page for gone"],
+    ["[a private API](reference/api.md#testkit)", "there is no API page for testkit"],
     ["`npm run gone`", "there is no npm run gone"],
     ["`npm run sim -- --gone 1`", "npm run sim does not know --gone"],
     ["`npm run verify gone`", "there is no npm run verify gone"],

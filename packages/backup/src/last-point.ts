@@ -4,6 +4,8 @@
  *
  * If no later point can have the records of a partition (`departures.ts`), the node repeats its request until a complete
  * point has them all, and otherwise the shutdown fails.
+ *
+ * A node that is stopped while it starts exits with code 0, whatever its last run has left out of the backup.
  */
 
 import { NO_LEADER, type Partition } from "@chronik/broker/internal";

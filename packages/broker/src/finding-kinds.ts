@@ -249,21 +249,21 @@ export const FINDING_DEFINITIONS = {
     group: "queues",
     severity: { problemIf: "a job has outlasted the topic's retention" },
     meaning:
-      "A [queue](share-groups.md#queues) has jobs, but is paused, has no workers, or has workers that are behind.",
+      "A [queue](queue.md#declare-a-queue) has jobs, but is paused, has no workers, or has workers that are behind.",
     remedy: "Start, resume or add workers.",
   },
   lateSchedule: {
     group: "queues",
     severity: "problem",
     meaning:
-      "A schedule topic cannot deliver its jobs, [holds](scheduling.md#held-jobs) some, is full, is more than 30 " +
+      "A schedule topic cannot deliver its jobs, [holds](queue.md#held-jobs) some, is full, is more than 30 " +
       "s late, or was written under a clock that was ahead.",
     remedy: "Follow the advice in the finding.",
   },
   stalledDeadLetters: {
     group: "queues",
     severity: "problem",
-    meaning: "Writing [dead letters](share-groups.md#dead-letters) has failed for 10 s.",
+    meaning: "Writing [dead letters](queue.md#dead-letters) has failed for 10 s.",
     remedy: "Restore, create or fix their topic.",
   },
   stalledSharePartition: {

@@ -642,7 +642,7 @@ export interface DiscardResult extends PartialResult {
 /** `GET /api/timeline?from=&to=`, in milliseconds since the Unix epoch. Default: the last 15 minutes. */
 export type ClusterTimeline = Timeline;
 
-// Administrative actions. Each returns `{}` unless noted. docs/reference/admin-api.md lists the routes.
+// Administrative actions. Each returns `{}` unless noted. server/api/actions/routes.ts lists the routes.
 
 /** A limit on changes through the console, which applies in addition to the viewer's ACLs. */
 export interface WriteLimit {

@@ -133,6 +133,8 @@ export class FailedJobs {
     if (await this.#scheduleOrHold(attempt, copy, delayMs)) return COPIED;
     // The remaining ways to retry lose the job's own backoff, and an immediate copy also loses the group's.
     if (hasEnoughDeliveries || (canRelease && settings.backoff !== null)) return RELEASED;
+    // This copy bypasses the schedule topic, so the broker does not know of it. It starts the window of the job's id
+    // once the original is acknowledged, and the id can become free before the copy has finished.
     if (await this.#write(attempt, topic, copy)) return COPIED;
     return canRelease || settings === null ? RELEASED : this.#giveUp(attempt, settings);
   }
@@ -218,7 +220,10 @@ export class FailedJobs {
     return isFull || this.#writers.get(scheduled)?.isUnavailable ? "unavailable" : "rejected";
   }
 
-  /** An ordinary topic of that name would accept a copy, and never deliver it. */
+  /**
+   * An ordinary topic of that name would accept a copy, and never deliver it. If the check after a write times out, the
+   * original is retried too, so the job may run twice.
+   */
   async #checkScheduleTopic(topic: string): Promise<void> {
     const read = () => withDeadline(WRITE_TIMEOUT_MS, () => readScheduleLink(this.#cluster, topic));
     this.#link ??= new FreshRead(async () => linkProblem(topic, await read()));
@@ -227,7 +232,10 @@ export class FailedJobs {
     if (problem !== null) throw new ClientError("REFUSED", problem);
   }
 
-  /** Returns whether the write was confirmed. */
+  /**
+   * Returns whether the write was confirmed. Another worker can still complete the job if the lock is lost during the
+   * write, or if a leader that is cut off confirms the lock. The completed job then also has a retry or a dead letter.
+   */
   async #write(
     attempt: FailedAttempt,
     topic: string,

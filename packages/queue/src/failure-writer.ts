@@ -10,7 +10,10 @@ import {
 import { nodeClock } from "@chronik/common";
 import { errorCodes } from "@chronik/kafka-protocol";
 
-/** Outlasts a failover. The job holds its slot during a write, and each write has a fallback. */
+/**
+ * Outlasts a failover. The job holds its slot during a write, and each write has a fallback. If handlers block the
+ * event loop for this long, a write that has succeeded can time out, and the fallback duplicates it.
+ */
 export const WRITE_TIMEOUT_MS = 15_000;
 /** The timeout of a write that tests whether an unavailable topic has recovered. */
 const PROBE_TIMEOUT_MS = 2000;

@@ -14,6 +14,9 @@ import type { Progress } from "./progress.ts";
  *
  * It gets no heartbeats. It may be restarted with empty storage as soon as its removal is committed, and the commit
  * index of a heartbeat would then make it stop with `RAFT_STATE_LOST`.
+ *
+ * A voter that was down is notified when it campaigns, if it knows the leader as a voter and the leader has taken no
+ * snapshot since. Learners and witnesses never campaign, so they miss a removal while they are down.
  */
 
 /** Called after an acknowledgment. The append that carried the removal also carried its commit index. */

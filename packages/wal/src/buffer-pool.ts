@@ -1,6 +1,6 @@
 /*
  * Reuses large buffers. V8 starts a full garbage collection whenever array buffers have grown by 64 MiB, so a buffer
- * per request costs a busy node about ten collections per second (ADR 63).
+ * per request would make a busy node collect all the time (ADR 63).
  */
 import { assert } from "./errors.ts";
 import type { BufferOwner, Buffers, Timers } from "./ports.ts";

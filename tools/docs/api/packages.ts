@@ -19,6 +19,7 @@ export interface Package {
   readonly entryPoints: readonly EntryPoint[];
 }
 
+/** The links of the pages are relative to this directory. It exists only on the site. */
 export const PAGES_DIRECTORY: string = join(import.meta.dirname, "../../../docs/reference/api");
 
 export const PACKAGES: readonly Package[] = publicPackages().map(readPackage);

@@ -29,8 +29,6 @@ import {
 } from "./source-text.ts";
 import type { SummaryList } from "./summary-lists.ts";
 
-const GENERATED = "<!-- Generated from doc comments by `npm run verify reference -- --update`. Do not edit. -->";
-
 /** The text before the content of each supported block tag, in the order of the page. */
 const TAG_LABELS: Readonly<Record<string, string>> = {
   "@defaultValue": "Default: ",
@@ -72,7 +70,6 @@ class PageRenderer {
     const { name, description, directory } = this.#package;
     const text = joinBlocks([
       `# ${name} API`,
-      GENERATED,
       `${description} The [README](${pathFromPage(join(directory, "README.md"))}) shows how to start.`,
       ...this.#outline.sections.flatMap((section) => this.#section(section)),
     ]);

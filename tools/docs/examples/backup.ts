@@ -3,7 +3,7 @@
 // under transactional load, restored and expanded. The tiered topic of the other page is part of both drills. The guide
 // for queues is followed on one node, with a queue that a producer has re-created and that has a retry.
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasMinio, NO_MINIO, startMinio } from "../../minio.ts";
@@ -12,7 +12,6 @@ import type { S3Server } from "../../s3-server.ts";
 import { Cluster, INITIAL_VOTERS } from "./cluster.ts";
 import { installCommand } from "./command.ts";
 import { type FollowOptions, followPage } from "./follow.ts";
-import { codeBlocks } from "./markdown.ts";
 import { pack, withTarballs } from "./pack.ts";
 import type { ExampleContext, Steps } from "./steps.ts";
 import { Terminal } from "./terminal.ts";
@@ -127,22 +126,41 @@ async function restoreQueue({ directory, root, installed }: Setup): Promise<void
   mkdirSync(project);
   const cluster = await Cluster.prepare(project, installed);
   const queue = pack("packages/queue", join(directory, "backup-queue.tgz"));
-  const page = join(root, "docs/operations/restore-a-queue.md");
+  const page = join(root, "docs/operations/job-queue.md");
+  const { environment } = cluster;
   const toOwn = (code: string) => cluster.toOwn(withListeners(withTarballs(code, { queue })));
-  const options = { page, project, environment: cluster.environment, toOwn, asOnPage: withTimeOfPage };
-  // The exercise comes last on the page, and its node is stopped at its end.
-  await followPage({ ...options, sections: ["Try it on your laptop"] });
-  const start = codeBlocks(page).find(({ code }) => code.startsWith("chronik start "))!;
-  const node = new Terminal(toOwn(start.code), project, cluster.environment);
-  try {
-    await node.prints("…node is ready…");
-    await followPage({ ...options, sections: ["Restore the queue"] });
+  const run = (command: string) => new Terminal(toOwn(command), project, environment).ended();
+  const runProgram = (file: string) => {
+    writeFileSync(join(project, file), toOwn(readFileSync(join(root, "tools/docs/examples", file), "utf8")));
+    return run(`node ${file}`);
+  };
+  const withNode = async (action: () => Promise<void>) => {
+    const start = 'chronik start --data data --override "remote.storage.url=file://$PWD/backup"';
+    const node = new Terminal(toOwn(start), project, environment);
+    try {
+      await node.prints("…node is ready…");
+      await action();
+    } finally {
+      await node.interrupt();
+    }
+  };
+
+  await run("npm init --yes");
+  await run("node /path/to/chronik/scripts/install.mjs @chronik/queue");
+  await withNode(async () => {
+    await runProgram("queue-before-deletion.mjs");
+    await run("chronik topics delete emails emails.scheduled dlq.emails emails.outcomes --yes");
+    await runProgram("queue-after-deletion.mjs");
+  });
+  await withNode(async () => {
+    const sections = ["Restore a deleted queue"];
+    await followPage({ page, sections, project, environment, toOwn, asOnPage: withTimeOfPage });
     await requireJobs(cluster, "waiting", ["alan@example.com", "donald@example.com", "edsger@example.com"]);
     await requireJobs(cluster, "delayed", ["barbara@example.com", "bob@down.example"]);
     await requireJobs(cluster, "dead", ["bob@down.example", "not-an-address"]);
-  } finally {
-    await node.interrupt();
-  }
+    const list = new Terminal(toOwn("chronik queues list"), project, environment);
+    await list.prints("TOPIC   GROUP   WAITING  ACTIVE  DELAYED  DEAD\nemails  emails  3        0       2        2");
+  });
 }
 
 /**

@@ -1,4 +1,7 @@
-/** Returns the memory that a load has left behind to the system, once the node is idle. */
+/**
+ * Returns the memory that a load has left behind to the system, once the node is idle. Resizable array buffers would
+ * bypass the allocator that keeps it, but JavaScript reads their bytes more slowly, which slows down validation.
+ */
 import { getHeapStatistics } from "node:v8";
 import { garbageCheck } from "./garbage.ts";
 

@@ -27,6 +27,9 @@ import { isFinalPointOf } from "./revived-topics.ts";
  * Bounds what a partition has written after a restore point. It grows with time, so that it also covers a backup that
  * had fallen behind, and an earlier restore of the same point. The age is limited because each 2^31 offsets take a
  * segment.
+ *
+ * Offsets are reused if a partition has outrun the margin, if the same point is restored twice after `secondsMax`, or
+ * if a topic was discarded before any point had it. Only consumers that validate leader epochs notice that.
  */
 const MARGIN = { offsets: 1_000_000_000, offsetsPerSecond: 100_000, secondsMax: 7 * 86_400 };
 const POINTS_AT_ONCE = 16;

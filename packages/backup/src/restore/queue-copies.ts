@@ -1,5 +1,5 @@
 /**
- * Names the copies through which deleted topics return to a queue that a client has re-created (ADR 72). The command
+ * Names the copies through which deleted topics return to a queue that a client has re-created. The command
  * restores each copy, merges it into the re-created topic, and deletes it.
  */
 import { deletedTopicsByName, scheduleTarget, type TopicImage, topicNamed } from "@chronik/broker/internal";

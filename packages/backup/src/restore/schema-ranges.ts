@@ -1,5 +1,6 @@
 /**
- * Gives a restored cluster schema ids that no other cluster issues (ADR 57).
+ * Gives a restored cluster schema ids that no other cluster issues. A distance that is computed from the point or the
+ * time cannot separate two restores, since neither knows of the other.
  *
  * A restore reserves a range with an object under `schema-ids/` in its source, and in the backups from which that
  * descends, so any two related restores meet in one of them. It writes first and lists afterward: of two that choose

@@ -112,6 +112,7 @@ export function* beginTopicRestore(
   // The metadata keeps marks of its own among the configurations.
   const own = [...topic.configs].filter(([key]) => isTopicConfigName(key) && key !== SCHEDULE_SOURCE);
   const stored = [...own, ...scheduleLink(host.image(), topic, request)];
+  // Only this node's configuration file is known, so a shorter retention in the file of another node goes unnoticed.
   const defaults = defaultsOf(host.image(), host.topicDefaults());
   const ofNodes = Array.from(host.image().nodeConfigs.values(), (own) => ({ ...defaults, ...Object.fromEntries(own) }));
   const inherited = [...keptDefaults(topic, originalDefaults({ point, image }), [defaults, ...ofNodes])].filter(

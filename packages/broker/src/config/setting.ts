@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "./config-definition.ts";
 
-/** Declares a topic configuration. See "Add a topic configuration" in CONTRIBUTING.md. */
+/** Declares a topic configuration. See "Add a topic configuration" in docs/internals/recipes.md. */
 export interface TopicSetting {
   /** The type, default, limits and description. */
   readonly definition: ConfigDefinition<unknown, string>;

@@ -224,6 +224,8 @@ export class AdoptedMetadata {
     const self = [this.#node.nodeId];
     const own = mapPartitions(backup, (partition) => ({ ...partition, replicas: self, isr: self, leader: self[0]! }));
     const { nodes, desiredRoles } = this.#image;
+    // A new cluster gets the level of the version that restores it, and no hold that was set after the backup. To keep
+    // a downgrade possible, the operator restores with the version that wrote the backup, and holds the level again.
     const { clusterInstanceId, appliedIndex, featureLevel } = isSameCluster ? backup : this.#image;
     const identity = { nodes, desiredRoles, featureLevel, ...(clusterInstanceId && { clusterInstanceId }) };
     this.#image = advanceCounters({ ...own, ...identity }, appliedIndex);

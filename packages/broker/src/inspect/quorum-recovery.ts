@@ -1,6 +1,6 @@
 /**
  * Recovers the metadata quorum after a majority of voters is permanently lost: a stopped node becomes the only voter
- * and keeps its whole log (`unsafelyRecoverQuorum`, ADR 9). The excluded nodes keep the desired role of voter,
+ * and keeps its whole log (`unsafelyRecoverQuorum`). The excluded nodes keep the desired role of voter,
  * whichever data directory they return with.
  *
  * The log is replaced by a snapshot whose counters lie beyond anything the lost voters may have committed

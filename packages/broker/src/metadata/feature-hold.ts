@@ -20,6 +20,10 @@ export function isHeld({ nodeConfigs }: Pick<MetadataImage, "nodeConfigs">): boo
 /**
  * Holds the level of an image whose later history is lost, if this version could raise it. The lost entries may have
  * set a hold, and raising the level cannot be undone.
+ *
+ * A quorum recovery with the old version cannot do this, so the operator has to hold the level again. If the lost
+ * entries included the finalization, other nodes may have data in new formats, and the cluster must be finalized again
+ * instead of downgraded.
  */
 export function withPrecautionaryHold(image: MetadataImage): MetadataImage {
   if (followsOldRule(image, "hasNoNodeConfigs") || image.featureLevel >= FEATURE_LEVEL) return image;

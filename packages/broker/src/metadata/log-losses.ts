@@ -52,6 +52,7 @@ export function withLoss(
   if (followsOldRule({ featureLevel }, "forgetsLosses")) return { ...partition, unclean };
   // A replica that missed a loss brings the lost records back, in place of those that were written since.
   const sharedOffset = lastEpoch < 0 ? log.endOffset : Math.max(firstLostOffset(partition, lastEpoch), keptOffset);
+  // The elected log may also hold records that were never committed. They do not count as new, so groups can skip them.
   const endOffset = Math.min(log.endOffset, sharedOffset);
   const earlier = losses.filter((loss) => loss.endOffset < endOffset);
   // New records reuse the lost offsets, and must not count as deleted.

@@ -143,6 +143,7 @@ export class Decisions {
       return `a schedule topic holds at most ${REPEATING_MAX} repeating jobs; remove one first`;
     }
     const stored = { type: TYPES.repeating, dueMs, id, repeat, payload, author, computedAtMs: timestampMs };
+    // A canceled job is forgotten, so writing it again with a start in the last minute can repeat that occurrence.
     if (current === null || !("repeat" in current)) return { key, stored };
     // A change of the rule must not discard an occurrence that is waiting for its delivery.
     const isOverdue = !hasStart && current.dueMs <= nowMs;

@@ -71,7 +71,10 @@ export class OutboxSender {
     }
   }
 
-  /** Sends the batches whose time has come. The outbox must be committed. Calls `done` once, unless leadership ends. */
+  /**
+   * Sends the batches whose time has come. The outbox must be committed. Calls `done` once, unless leadership ends. A
+   * target that was deleted and created again also gets the batches that the deleted one had not confirmed.
+   */
   send(target: TopicImage, done: () => void): void {
     const { services, log, wake } = this.#options;
     const { clock, timers } = services.ports;

@@ -76,6 +76,7 @@ export class RecordDecoder {
       this.#registry ??= this.#findRegistry();
       const registry = await this.#registry;
       if (registry === null) return null;
+      // If a migrated registry gave one id to different schemas and this subject lacks the id, the first one applies.
       const subject = `${record.topic}-${part}`;
       const { units, onUnit } = collectUnits();
       const options = { ...this.#options, onLoss, onUnit, subject };

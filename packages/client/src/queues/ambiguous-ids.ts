@@ -27,6 +27,8 @@ const indexes = new WeakMap<Cluster, Map<string, MovedJobs>>();
  * Rejects if the id names several jobs, of which at least one is unfinished. Returns the partitions that it has
  * skipped. For a position, a client's first call reads the unfinished jobs, and later ones read only new records.
  *
+ * Dead letters are not read, so a dead job with the same id goes unnoticed.
+ *
  * @throws ClientError
  */
 export async function checkUnambiguous(cluster: Cluster, queue: QueueName, id: string): Promise<PartialRead> {

@@ -117,7 +117,7 @@ class JobRemoval {
     // A generated position is never taken, and the broker frees the id of a job that is canceled before its delivery.
     if (ended.length > 0) return ended.filter((part) => part.storedId !== id && holdsId(part));
     // The job may be in a deleted topic. A release that frees its id is stored like the expiry of that id, so a second
-    // one follows. That finds nothing, which the schedule topic records for a restore (ADR 72).
+    // one follows. That finds nothing, which the schedule topic records so that a restore leaves the job out.
     const unknown = { id, headers: [] };
     return POSITION.test(id) ? [] : [unknown, unknown];
   }

@@ -20,7 +20,11 @@ export async function readCompaction(
   return policy.source === "topic" ? "own" : "inherited";
 }
 
-/** Also true if the client may not read the topic's policy, because a unique key is safe in every topic. */
+/**
+ * Also true if the client may not read the topic's policy, because a unique key is safe in every topic. Compaction
+ * never removes a record with such a key. A copy that was written before compaction was enabled still has the job's
+ * key, and can supersede a newer job.
+ */
 export async function mayBeCompacted(cluster: Cluster, topic: string): Promise<boolean> {
   return (await readCompaction(cluster, topic)) !== "none";
 }

@@ -16,6 +16,9 @@ const REST_MS_MAX = 250;
  *
  * Each delivery starts in a callback of its own, and I/O runs between slices, so that handlers that block the event
  * loop do not add up to a delay that outlasts their locks. Suspects, which may crash the process, run one at a time.
+ *
+ * If a suspect crashes the process, the suspects that wait behind it lose a delivery too. That can be their last one
+ * only if they have different leaders, or on Apache Kafka with two attempts.
  */
 export class DeliveryDispatcher {
   readonly #start: (lock: RecordLock, nowMs: number) => void;

@@ -1,4 +1,4 @@
-/** The reader for every text file that a user supplies. `docs/reference/text-files.md` has the rules. */
+/** The reader for every text file that a user supplies. `docs/reference/cli-behavior.md` has the rules. */
 
 export {
   decodeText,

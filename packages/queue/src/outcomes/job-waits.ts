@@ -6,6 +6,8 @@
  *
  * The other checks where the jobs are. It finds the run of a job that is known only by its id, notices a job that ends
  * without an outcome, and confirms that a failed job has not been redriven.
+ *
+ * If the attempts of a redriven job end without an outcome, its wait rejects with the error from before the redrive.
  */
 import {
   ClientError,

@@ -73,6 +73,9 @@ export class OutcomeClaims {
    * Claims the ids of jobs that have been added. An earlier job stores its outcome before it frees its id, so the
    * outcome topic exists by now if there is anything to hide.
    *
+   * If the producer crashes between adding a job and this call, the earlier outcome stays visible until a later job
+   * with the id stores one.
+   *
    * @throws QueueError
    */
   async claim(added: readonly JobRecord[]): Promise<void> {

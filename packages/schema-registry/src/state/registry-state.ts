@@ -187,7 +187,10 @@ export class RegistryState {
     return Array.from(this.#settingKeys.get(subjectKey(keytype, subject)), tombstone);
   }
 
-  /** Returns the tombstones without which compaction would undo another registry's deletions. */
+  /**
+   * Returns the tombstones without which compaction would undo another registry's deletions. They do not cover a
+   * version that Redpanda later wrote again, or a tombstone whose own key has an old spelling.
+   */
   missingTombstones(countMax: number): LogRecord[] {
     const records: LogRecord[] = [];
     for (const keys of this.#orphanedKeys.values()) {

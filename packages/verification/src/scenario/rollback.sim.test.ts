@@ -1,5 +1,7 @@
 /** @module-tag long */
 
+// A rollback discards committed metadata on purpose. These runs therefore check only that no producer id is issued
+// twice and, after a quorum recovery, that no epoch is reused.
 import { expect, test } from "vitest";
 import { generate } from "./generate.ts";
 import type { Plan, Rollback } from "./plan.ts";

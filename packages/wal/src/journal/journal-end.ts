@@ -9,6 +9,10 @@
  * A journal inside the WAL directory cannot prove its own end either: after a crash, a deleted last file or a corrupt
  * last group looks like a write that never happened. For that, the number can be kept in `journal.durable` instead.
  * This file is never synced, so it costs no device write that an acknowledgment would wait for.
+ *
+ * Corruption of the last group therefore goes unreported if a crash follows within `INTERVAL_MS`, or if the power fails
+ * before the kernel has written `journal.durable` back. Likewise, a stale copy of a journal device is not detected if
+ * it has everything up to the recorded number, or if `journal.end` has been deleted.
  */
 import type { StoredCheckpoint } from "../checkpoint/checkpoint-files.ts";
 import { CorruptionError, isDataLoss } from "../errors.ts";

@@ -13,7 +13,7 @@ const BORROWED_BYTES_MIN = 48 * 1024;
 /**
  * A segment file whose appends collect in memory and are written in large chunks on another thread. Reads see the
  * buffered bytes, and a sync flushes them first. To recovery, bytes that were still buffered at a crash are the same as
- * bytes that a power failure took from the page cache: the journal has them.
+ * bytes that a power failure took from the page cache: the journal has them (ADR 37).
  *
  * Invariants:
  * - The buffered bytes are one range, `[start, end)`, of the file.

@@ -17,7 +17,7 @@ import type {
   StateSnapshot,
 } from "./types.ts";
 
-/** Replaces segments with ones that cover the same offsets with fewer records, for compaction (ADR 16). */
+/** Replaces segments with ones that cover the same offsets with fewer records, for compaction. */
 export interface SegmentReplacing {
   /** Segments that end at or before this offset may be replaced, or none if it is −∞. Advances with checkpoints. */
   readonly endOffset: number;

@@ -23,7 +23,8 @@ export interface ReplaceableLog {
 }
 
 /**
- * Swaps in rewritten segments for compaction (ADR 16), one replacement at a time.
+ * Swaps in rewritten segments for compaction, one replacement at a time. The new segments are synced next to the
+ * old ones, and one journal frame records the replacement, so recovery need not infer its state from file names.
  *
  * Invariants:
  * - Replaced segments are sealed, durable and covered by the last checkpoint, so journal replay never touches them.

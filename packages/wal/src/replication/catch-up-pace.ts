@@ -8,6 +8,7 @@ const QUIET_MS = 100;
 /**
  * Throttles out-of-sync followers. While producers write, followers are served slightly faster than the produce rate,
  * so they catch up with little impact on producers. Otherwise they are served as fast as they can receive.
+ * A fixed rate would need a setting, and a follower never catches up if that is too low.
  *
  * Invariants:
  * - The timer runs exactly while some follower has exhausted its allowance.

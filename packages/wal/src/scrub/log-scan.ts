@@ -126,7 +126,10 @@ interface Overwrite {
   readonly position: number;
 }
 
-/** Two batches with the same offsets and leader epoch have the same records, except for compaction (KIP-101). */
+/**
+ * Two batches with the same offsets and leader epoch have the same records, except for compaction (KIP-101). A copy
+ * from a replica that has compacted less can therefore bring back records that this one had removed.
+ */
 function fits(log: JournaledLog, { segment, range, batches, position: start }: Overwrite): boolean {
   const { framing } = log.home.context;
   const frames = splitBatches(framing, batches) ?? [];

@@ -133,6 +133,9 @@ export function* endWithOtherLength(
  * A record of a corrupt batch may hold consecutive batches, such as an archived segment. Their run of headers ends
  * inside that batch, and so does a real run at further corruption. A checksum can prove where a corrupt batch ends.
  * Without that proof, runs whose offsets contradict each other all count as corrupt, because any of them may be foreign.
+ *
+ * Nested batches can still pass as the partition's own if a corrupt length ends exactly at one of them, if the outer
+ * batch exceeds {@link LOOKAHEAD_BYTES}, or if more than its length and offsets are corrupt.
  */
 function* outsideRecords(
   segment: SearchedSegment,

@@ -10,6 +10,9 @@ import { makeDurableDirectory } from "../sync-directory.ts";
  * Writes a segment file again that was deleted while it is open. Its bytes exist only until it is closed, and appends
  * to it would not survive a restart. The copy is synchronous, so that no append can come between.
  *
+ * A file that was replaced by another one is not restored. The log keeps appending to the old file, so after the next
+ * start only other replicas have those records.
+ *
  * @param spareBytes Free space that must remain after the copy.
  * @returns False if the file exists, or is closed and therefore lost.
  * @throws The disk's error. The file is then still missing.

@@ -1,6 +1,7 @@
 /**
  * A node's side of the lease to stop. The node alone remembers its lease, so the lease survives a controller change
- * and ends with the process.
+ * and ends with the process. It also needs no record in the metadata log, which could not hold a new kind of record
+ * during a rolling upgrade, when the lease matters most.
  *
  * Invariants:
  * - The node reports a claim from before it sends a request until the request is denied or the lease has expired. Of

@@ -62,6 +62,7 @@ export function offsetFetchHandler(groups: GroupCoordinator): Handler<typeof off
     });
   };
   // A coordinator whose metadata lags behind a loss would send the consumer past the new records.
+  // One that cannot reach the quorum responds anyway, so that can still happen if it was cut off before the loss.
   return handler(offsetFetch, (request, { apiVersion }, respond) =>
     groups.syncMetadata(() => fetch(request, apiVersion, respond)),
   );

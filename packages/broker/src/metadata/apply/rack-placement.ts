@@ -1,5 +1,6 @@
 /**
  * Rack-aware (KIP-36) and machine-aware placement: losing a rack or machine should cost a partition one replica.
+ * A machine is identified by its first node, because cloned machines and containers can share a host name.
  *
  * - Replicas span as many machines as possible. A machine gets a second one only when all have one or are full.
  * - Subject to that, they span as many racks as possible, by the same rule.

@@ -84,7 +84,7 @@ export function convertBatches(fetched: FetchedRecords): ConvertedBatches {
     }
     if (covered < header.baseOffset) batches.push(...placeholders(covered, header.baseOffset, timestamp));
     if (header.producerId !== NO_PRODUCER_ID) removeProducer(bytes);
-    // The mark of the source's compaction would make the followers here rebuild their logs (ADR 40).
+    // The mark of the source's compaction would make the followers here rebuild their logs (`removed-tombstones.ts`).
     if (hasRemovedTombstones(header)) removeDeleteHorizon(bytes);
     batches.push({ header, bytes });
     [covered, timestamp] = [read, NO_TIMESTAMP];

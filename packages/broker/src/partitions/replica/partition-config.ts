@@ -67,6 +67,7 @@ export function partitionConfig(
     logAppendTime: config.messageTimestampType === "LogAppendTime",
     timestampAfterMaxMs: distance(config.messageTimestampAfterMaxMs),
     timestampBeforeMaxMs: distance(config.messageTimestampBeforeMaxMs),
+    // A tiered topic that inherits the policy `compact` alone is neither compacted nor subject to retention.
     compaction:
       config.cleanupPolicy.has("compact") && !isPrunedTopic(topic) && !isTiered(topic.configs)
         ? { ...config.compaction, deleteRetentionMs }

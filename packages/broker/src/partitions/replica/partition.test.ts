@@ -217,7 +217,7 @@ describe("Partition as leader", () => {
     expect(proposals.map(({ change }) => change)).toEqual([{ key, leaderEpoch: 5, partitionEpoch: 0, isr: [1, 2, 3] }]);
   });
 
-  it("does not add a follower that still has deleted records (ADR 15)", () => {
+  it("does not add a follower that still has deleted records", () => {
     const { partition, log, proposals, append } = fixture(image({ isr: [1, 2] }));
     append();
     log.sync();

@@ -492,6 +492,9 @@ export class Partition {
    * Call this before subscribing to a leader. An empty log is never truncated, so it is checked here whether it must
    * start over. That is safe only the first time, when no leader can be adding this replica to the ISR. It is also
    * enough, because the owner recreates a follower after each loss.
+   *
+   * After a loss, an empty replica thus resets its log end to 0 each time it returns, until it reaches a leader. If
+   * that leader has just failed, an unclean election of this replica reuses all offsets.
    */
   prepareToFollow(): void {
     if (this.#hasFollowed) return;

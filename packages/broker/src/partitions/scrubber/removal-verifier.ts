@@ -26,7 +26,10 @@ export interface RemovalVerifierOptions extends ScanRunnerOptions {
 interface Verification {
   readonly partition: Partition;
   readonly task: TaskSlot;
-  /** Later records are verified when they arrive. */
+  /**
+   * Later records are verified when they arrive. Each batch is verified only once, so corruption that arises afterward
+   * is not noticed before the old replica is deleted.
+   */
   readonly endOffset: number;
   hasFoundCorruption: boolean;
   /** Whether the last scan ended without a verdict. */
@@ -34,7 +37,8 @@ interface Verification {
 }
 
 /**
- * Completes the reassignments that wait for a remaining replica to verify its log (ADR 20).
+ * Completes the reassignments that wait for a remaining replica to verify its log. Corruption that is found after the
+ * other replicas are removed may be beyond repair. The request does not wait, because a large log would time it out.
  *
  * Invariants:
  * - A completion is proposed only after a pass over the whole log has found nothing, and while no corruption is known.

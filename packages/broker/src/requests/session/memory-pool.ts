@@ -10,6 +10,10 @@
  *
  * `MemoryPool` implements the policy. Its two subclasses decide who continues and who is admitted next. The
  * request pool also closes stalled senders sooner if it needs their memory for `RequestGrants`.
+ *
+ * The real memory is larger than the count. A pooled buffer can exceed the bytes that are charged for it, by a quarter
+ * for a request and up to twice for fetched records. Recompressed batches and the data that the network threads have
+ * read ahead are not counted.
  */
 import type { TimerHandle } from "@chronik/wal";
 import type { Timers } from "../../ports.ts";

@@ -6,6 +6,8 @@ import { describeUserChange } from "./admin-changes.ts";
  * Returns what a request does to each user if it succeeds, by the description of that change in the audit log. The
  * request itself is the same for a new user and for a new password.
  *
+ * Two concurrent requests see the same image, so both can be logged as `user created`.
+ *
  * @param image The metadata before the request is handled.
  */
 export function userActions(

@@ -119,7 +119,8 @@ export class DeadLetterRound {
   /** Returns false if the batch is full. */
   #add({ offset, key, value, headers, codec }: SourceRecord, letters: DeadLetters): boolean {
     const { bytesMax, sourceTopic } = this.#options;
-    // The record may itself have been a dead letter.
+    // The record may itself have been a dead letter. The headers that a queue's worker added remain, so the new letter
+    // keeps the first queue's job id, attempt count and retry settings.
     const own = headers.filter((header) => !header.key.startsWith(HEADER_PREFIX));
     const errorHeaders = headersOf(sourceTopic, offset, letters);
     const copiedBytes = (key?.length ?? 0) + (value?.length ?? 0);

@@ -1,4 +1,7 @@
-/** Removes waiting records from a share partition (ADR 66). */
+/**
+ * Removes waiting records from a share partition. A log cannot drop one record, so the leader archives it in the
+ * group's state. The leader also hands out the locks, so a record is either acquired or removed, and never both.
+ */
 import { errorCodes } from "@chronik/kafka-protocol";
 import { DELIVERY_STATES } from "../ports.ts";
 import type { PartitionContext } from "./context.ts";

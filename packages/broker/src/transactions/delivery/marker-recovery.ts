@@ -22,6 +22,9 @@ export interface MarkerRecoveryOptions {
  * Rewrites the transaction markers that a partition lost in an unclean election. The leader asks the coordinators about
  * each transaction that was open at the election, unless a repair has saved its result. It retries until all are
  * resolved or its leadership ends.
+ *
+ * A coordinator may not know the outcome, for example if the transactional id has expired, or if it took over after its
+ * log was compacted. The transaction then stays open until an operator ends it.
  */
 export class MarkerRecovery {
   readonly #options: MarkerRecoveryOptions;

@@ -1,6 +1,10 @@
 /**
- * Merges the restored copies of a queue's deleted topics into those that a client has re-created (ADR 72). It only adds
- * to these, so producers and workers can keep running. If it is interrupted, it can be repeated.
+ * Merges the restored copies of a queue's deleted topics into those that a client has re-created. It only adds to
+ * these, so producers and workers can keep running. If it is interrupted, it can be repeated.
+ *
+ * Replacing the re-created topics would delete acknowledged jobs before they are safe elsewhere, and would race with
+ * the clients that create them again. If a job's id was added or canceled after the deletion, that later call decides.
+ * In doubt, the job is restored.
  */
 import { type Cluster, outcomeTopicOf, removeTopics, scheduleTopicOf } from "@chronik/client";
 import { type Copy, idPrefixOf, type Merge } from "./copies.ts";

@@ -29,6 +29,7 @@ export class BrokenReferenceError extends InvalidSchemaError {}
 
 /** Tests divisibility in decimal arithmetic, in which 0.3 is a multiple of 0.1. */
 export function isMultiple(value: JsonNumber, divisor: JsonNumber): boolean {
+  // Both numbers are rounded to doubles first, so the result can be wrong for those with more than 15 digits.
   return checkWithLibrary(Number(value.text), { multipleOf: Number(divisor.text) }) === undefined;
 }
 

@@ -25,7 +25,11 @@ const PACE_PRODUCERS = peerRequest(
   peerMessage("PaceProducersResponse", {}),
 );
 
-/** A producer that has sent nothing for this long after a response is not about to send because of that response. */
+/**
+ * A producer that has sent nothing for this long after a response is not about to send because of that response. A
+ * part of a send can still be lost if an idempotent producer starts it just as the connection closes, or if another
+ * producer is compressing it at that moment.
+ */
 const IDLE_MS = 30;
 /** The delay of the responses to a paced producer. It must cover {@link IDLE_MS} and the latency of a close. */
 const PACE_MS = 250;

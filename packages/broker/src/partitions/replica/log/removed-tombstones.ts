@@ -1,7 +1,11 @@
 /*
  * When compaction removes tombstones or a transaction marker, it flags the remaining batch with a delete horizon of 0.
  * It does so only after all replicas have them, so a follower that receives such a batch is either starting from an
- * empty log or has lost data (ADR 40).
+ * empty log or has lost data.
+ *
+ * A replica that is restored from a snapshot holds a key's old value, fetches the compacted remainder of the log, and
+ * would never see the deletion. A restored snapshot looks like a crash, so only the flag shows that the replica must
+ * fetch its whole log again. Apache Kafka's compaction leaves no such flag in an imported log.
  */
 import { type BatchHeader, hasDeleteHorizon, readBatchHeader, verifyBatchCrc } from "@chronik/kafka-protocol";
 

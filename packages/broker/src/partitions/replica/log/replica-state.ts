@@ -452,8 +452,8 @@ export class ReplicaState implements ReplicaLog, DerivedState {
    * A snapshot is taken while a transaction is open. The transaction ends, and compaction removes its batches and later
    * its marker. A replay from that snapshot would keep it open forever, or end it with the producer's next marker.
    *
-   * Compaction flags the place of a removed marker (ADR 40), and keeps a marker while its transaction has any batch. So
-   * at the first flag, an open transaction either has a batch and will meet its marker, or has nothing left to decide.
+   * Compaction flags the place of a removed marker, and keeps a marker while its transaction has any batch. So at the
+   * first flag, an open transaction either has a batch and will meet its marker, or has nothing left to decide.
    */
   #forgetCompactedTransactions(flaggedOffset: number): void {
     const { transactions } = this.#producers;

@@ -4,6 +4,10 @@
  * A producer writes a batch and misses the acknowledgment. The batch is tiered or deleted, and a new replica copies
  * only what the leader still has on disk. If that replica is then elected, it would write the retry a second time. So
  * it asks the leader before it follows, and therefore before it can join the ISR.
+ *
+ * The retry is still written twice if a replica leads that has neither a producer snapshot nor a leader to ask. That
+ * takes a crash of all in-sync replicas before the next checkpoint, a corrupt snapshot of the only replica, the loss of
+ * all disks, or a restore.
  */
 import {
   bytes,

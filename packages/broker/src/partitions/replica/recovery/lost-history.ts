@@ -45,6 +45,9 @@ function lossEpochOf({ unclean }: PartitionImage): number {
  * elected log may differ earlier, by records that were never committed.
  */
 export function mustStartOver({ self, log, image, isCompacted }: ReturningReplica, endOffset: number): boolean {
+  // A replica that was still copying the log during the loss, or whose topic is no longer compacted, does not start
+  // over, and can lack older records that only lost ones superseded. Moving each replica that was out of sync during
+  // the election, except the elected one, to another node rules that out.
   if (log.state !== "online" || !hasMissedLoss({ self, log, image })) return false;
   // Without a batch to compare, it could join the ISR without the records below its start, and delete them as leader.
   if (endOffset <= log.logStartOffset) return log.logStartOffset > 0;

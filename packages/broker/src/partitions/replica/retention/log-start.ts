@@ -47,6 +47,8 @@ export interface DeletionWaiter {
  * - The leader decides, and followers follow.
  * - A deletion succeeds only once it is durable on every live replica and every ELR member, and no replica joins the
  *   ISR before it has deleted what the leader has. The next leader therefore cannot bring the records back.
+ *
+ * Retention does not wait for the followers, so a new leader may briefly serve records that were just deleted.
  */
 export class LogStart {
   readonly #owner: LogStartOwner;

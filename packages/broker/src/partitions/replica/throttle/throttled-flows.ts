@@ -1,4 +1,7 @@
-/** Derives from the metadata which replicas are throttled, and how the leaders divide a follower's rate. */
+/**
+ * Derives from the metadata which replicas are throttled, and how the leaders divide a follower's rate. Every leader
+ * computes the same division, so they need no messages, but none uses the remainder of a leader with a slow disk.
+ */
 import type { NodeId } from "@chronik/raft-core";
 import type { PartitionKey } from "@chronik/wal";
 import { NO_LIMIT, ownTopicConfig, THROTTLED_RATE_CONFIGS } from "../../../config/index.ts";

@@ -5,6 +5,9 @@
  *
  * The file has a line with the CRC-32C of the rest, and then one line per transaction. An offset and a leader epoch
  * identify a batch for good, so a line never becomes wrong, and none is removed.
+ *
+ * While the file is unreadable or corrupt, the transactions that were open at an unclean election stay blocked. If the
+ * operator deletes it, the node asks the coordinators instead.
  */
 import type { Disk, PartitionKey } from "@chronik/wal";
 import { asciiBytes, asciiText, readFile, replaceFile, withChecksum, withoutChecksum } from "@chronik/wal/internal";

@@ -10,6 +10,8 @@ const TIMEOUT_MS = 3000;
  * Checks that names still belong to the topics that the viewer has seen. Kafka's requests identify a topic by its name.
  * All nodes are asked, because one that was paused does not know yet that its metadata is outdated.
  *
+ * Kafka has no conditional changes, so a topic that is recreated between this check and the action goes unnoticed.
+ *
  * @param seen Pairs of a name and an id, which has either of the forms that the API returns.
  * @throws RequestError if a topic was deleted and created again, or if too few nodes can rule that out.
  */

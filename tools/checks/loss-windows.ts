@@ -1,4 +1,4 @@
-/** A row of `docs/internals/loss-windows.md`. */
+/** A row of `tools/checks/loss-windows.md`. */
 export interface LossWindow {
   readonly window: string;
   readonly knownFrom: string;
@@ -13,7 +13,7 @@ const COLUMNS = 4;
 const REASON = /^not (applicable|yet): /;
 
 /**
- * Parses the rows of all tables on the page.
+ * Parses the rows of all tables in the file.
  *
  * @throws {Error} if a row is malformed.
  */

@@ -8,7 +8,7 @@ import { lossWindows } from "./loss-windows.ts";
 
 const ROOT = new URL("../../", import.meta.url);
 
-const WINDOWS = lossWindows(readFileSync(new URL("docs/internals/loss-windows.md", ROOT), "utf8"));
+const WINDOWS = lossWindows(readFileSync(new URL("tools/checks/loss-windows.md", ROOT), "utf8"));
 
 /** The names of the bugs that each tool injects. */
 const BUGS: Readonly<Record<string, readonly string[]>> = {
@@ -18,7 +18,7 @@ const BUGS: Readonly<Record<string, readonly string[]>> = {
   raft: RAFT_BUGS.map(({ name }) => name),
 };
 
-describe("docs/internals/loss-windows.md", () => {
+describe("tools/checks/loss-windows.md", () => {
   test("lists all known windows", () => {
     expect(WINDOWS.length).toBeGreaterThanOrEqual(60);
     expect(new Set(WINDOWS.map(({ window }) => window)).size).toBe(WINDOWS.length);
