@@ -275,6 +275,9 @@ importers:
       https-proxy-agent:
         specifier: 9.1.3
         version: 9.1.3(supports-color@7.2.0)
+      hysnappy:
+        specifier: 1.1.2
+        version: 1.1.2
       jks-js:
         specifier: 1.1.7
         version: 1.1.7
