@@ -33,6 +33,11 @@ export interface PointHeader {
   readonly restarts?: readonly number[];
   /** The first and the last round of the points that each take-over has left behind. They have another history. */
   readonly abandoned?: readonly RoundRange[];
+  /**
+   * Present if a node had an unconfirmed move (`ownership/moves.ts`): the first round written since then. A copy
+   * of the cluster may have written the points from that round on.
+   */
+  readonly unconfirmedFrom?: number | undefined;
   /** When the controller that wrote the point began its rounds. See `ownership/conflicts.ts`. */
   readonly writerSinceMs?: number;
   /**

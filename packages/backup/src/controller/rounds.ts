@@ -138,7 +138,10 @@ export class Rounds {
     // A client may be about to stop the cluster, whose memory can still replace a lost index or metadata object.
     if (isRequested) this.#stored = null;
     const isSame = base !== null && !full && !takeOver && (yield* this.#hasMetadataOf(base, cut.image, settings));
-    const isCurrent = (gaps: readonly string[]) => isSame && (head!.isComplete || gaps.length > 0);
+    const unconfirmedFrom = this.#ownership.mayBeCopy ? (base?.header.unconfirmedFrom ?? round) : undefined;
+    // A restore learns of a confirmation only from a new point, so even an idle cluster writes one.
+    const isNewlyConfirmed = unconfirmedFrom === undefined && base?.header.unconfirmedFrom !== undefined;
+    const isCurrent = (gaps: readonly string[]) => isSame && !isNewlyConfirmed && (head!.isComplete || gaps.length > 0);
     const nowMs = host.ports.clock.monotonicMs();
     const isCheckDue =
       isRequested ||
@@ -188,7 +191,14 @@ export class Rounds {
     yield* writeListing(
       node.bucket,
       name.object,
-      { ...header, removals, ...abandoned, writerSinceMs: this.#sinceMs, ...(isFinal && { deleted: finished }) },
+      {
+        ...header,
+        removals,
+        ...abandoned,
+        unconfirmedFrom,
+        writerSinceMs: this.#sinceMs,
+        ...(isFinal && { deleted: finished }),
+      },
       lines,
     );
     const committed = node.directory + pointKey(name);

@@ -2,7 +2,7 @@
  * A node that starts on another host, with other listeners or on a copy of its files has either been moved or copied. An
  * unforked copy takes the original's backup for its own, and would delete the tiered records of an original that is
  * down, and so cannot object (`conflicts.ts`). The cluster therefore deletes nothing in any store until the operator
- * confirms the move (ADR 44).
+ * confirms the move (ADR 44). It marks the points that it writes meanwhile, so that no restore chooses one silently.
  */
 import { command, createFinding, type Finding } from "@chronik/broker/internal";
 import type { RequestOf, ResponseInputOf } from "@chronik/kafka-protocol";
@@ -50,6 +50,15 @@ export class Moves {
     return (this.#isRecorded || this.#place === undefined) && this.#unconfirmed.length === 0;
   }
 
+  /** Whether a node has an unconfirmed move. The first round may precede the record of this node's own move. */
+  get mayBeCopy(): boolean {
+    if (this.#unconfirmed.length > 0) return true;
+    if (this.#isRecorded || this.#place === undefined) return false;
+    const { host } = this.#node;
+    const note = notesOf(host.image(), "node").get(`${host.nodeId}`);
+    return note?.clusterId === host.clusterId && hasMoved(note, this.#place);
+  }
+
   /** It includes removed nodes: a copy remains one after its nodes have been replaced. */
   get #unconfirmed(): Moved[] {
     const { host } = this.#node;
@@ -63,13 +72,14 @@ export class Moves {
     if (this.#place === undefined) return;
     const node = this.#node;
     const { clusterId, nodeId, ports } = node.host;
-    const { directoryId, inode, host, listeners } = this.#place;
-    const place = `host ${host} with ${listeners}`;
+    const current = this.#place;
+    const { directoryId, inode } = current;
+    const place = describePlace(current);
     const update = (note: PlaceNote | undefined): PlaceNote => {
       const known = note?.clusterId === clusterId ? note : undefined;
-      const hasMoved =
-        known?.directoryId === directoryId && (known.place !== place || (known.inode ?? inode) !== inode);
-      const move = known?.move ?? (hasMoved ? { from: known.place, atMs: ports.clock.nowMs() } : undefined);
+      const move =
+        known?.move ??
+        (known && hasMoved(known, current) ? { from: known.place, atMs: ports.clock.nowMs() } : undefined);
       return { clusterId, directoryId, inode, place, move };
     };
     for (let delayMs = 0; !this.#isRecorded; delayMs = RETRY_MS) {
@@ -106,6 +116,17 @@ export class Moves {
       });
     }
   }
+}
+
+function describePlace({ host, listeners }: NodePlace): string {
+  return `host ${host} with ${listeners}`;
+}
+
+function hasMoved(known: PlaceNote, current: NodePlace): boolean {
+  const { directoryId, inode } = current;
+  return (
+    known.directoryId === directoryId && (known.place !== describePlace(current) || (known.inode ?? inode) !== inode)
+  );
 }
 
 function describeMove({ nodeId, place, move }: Moved): string {

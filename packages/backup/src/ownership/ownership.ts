@@ -35,6 +35,11 @@ export class Ownership {
     return this.#options.place?.host ?? null;
   }
 
+  /** Whether a node has an unconfirmed move. */
+  get mayBeCopy(): boolean {
+    return this.#moves.mayBeCopy;
+  }
+
   /** Whether the cluster may delete objects. */
   readonly mayDelete = (): boolean => this.#moves.mayDelete;
 

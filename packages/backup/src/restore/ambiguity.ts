@@ -23,6 +23,9 @@ export function* requireUnambiguousPoint(plan: RestorePlan, atMs: number | undef
   // The backup does not show which of two clusters is the original.
   const conflicts = (yield* listHolds(bucket)).filter(isConflict);
   const contested = conflicts.map(({ point }): RoundRange => [point.round + 1, Number.POSITIVE_INFINITY]);
+  // There is no hold if the original was lost before it found the points of a copy, but the copy has marked them.
+  const { unconfirmedFrom } = (latest ?? plan.point).header;
+  if (unconfirmedFrom !== undefined) contested.push([unconfirmedFrom, Number.POSITIVE_INFINITY]);
   requireUndisputed(name, points, [...(latest?.header.abandoned ?? []), ...contested]);
   const exact = `specify --at ${timeText(name.timeMs)}`;
   if (skipped.length > 0) {

@@ -1,5 +1,6 @@
-/** A cluster and an exact copy of it, which share a backup. */
+/** A cluster and a copy of it, which share a backup. */
 import { listPoints, planRestore, requireUnambiguousPoint } from "@chronik/backup";
+import { confirmMoves } from "@chronik/kafka-protocol/internal";
 import { expect, it } from "vitest";
 import { BackedUpCluster } from "./testing/backed-up-cluster.ts";
 
@@ -10,6 +11,7 @@ const OPTIONS = {
   retentionMs: RETENTION_MS,
   place: { directoryId: "d", inode: "1", host: "production", listeners: "" },
 };
+const ELSEWHERE = { ...OPTIONS.place, host: "staging" };
 /** An idle cluster checks its backup more often than this. */
 const NOTICE_MS = 35_000;
 
@@ -23,7 +25,8 @@ function startOriginal(nodeCount = 1, retentionMs = RETENTION_MS) {
   for (const value of "abc") client.produceAcked("clicks", [value]);
   world.until(() => world.replica(1, "clicks")!.logStartOffset === 3);
   original.storePoint();
-  return { original, startCopy: () => new BackedUpCluster({ ...OPTIONS, retentionMs }, knobs, original) };
+  const startCopy = (place = OPTIONS.place) => new BackedUpCluster({ ...OPTIONS, retentionMs, place }, knobs, original);
+  return { original, startCopy };
 }
 
 function stop({ world }: BackedUpCluster): void {
@@ -108,6 +111,51 @@ it("a copy of a cluster that has continued its backup writes no restore point", 
   original.world.queue.runFor(5000);
   expect([deletes(original), copy.image.backupHead]).toEqual([false, copiedHead]);
   expect(original.findings(/lateBackup/)).toEqual([]);
+});
+
+it.each([1, 3])("a restore rejects the points of a copy of %i nodes that the original never saw", (nodeCount) => {
+  const { original, startCopy } = startOriginal(nodeCount);
+  const own = original.read(listPoints).at(-1)!;
+  stop(original);
+  const copy = startCopy(ELSEWHERE);
+  copy.delete("clicks");
+  copy.storePoint();
+  copy.client.produceAcked("other", ["x"]);
+  copy.storePoint();
+  stop(copy);
+  const last = copy.read(listPoints).at(-1)!;
+  const [lastTime, ownTime] = [last, own].map(({ timeMs }) => new Date(timeMs).toISOString());
+  expect(() => restoreCluster(copy)).toThrow(`--at ${lastTime} to restore it, or --at ${ownTime} for the last one`);
+  restoreCluster(copy, last.timeMs);
+  restoreCluster(copy, own.timeMs + 1);
+});
+
+it("an idle original takes its backup back from a copy that has stopped", () => {
+  const { original, startCopy } = startOriginal();
+  const copy = startCopy(ELSEWHERE);
+  copy.delete("clicks");
+  copy.storePoint();
+  stop(copy);
+  expect(() => restoreCluster(original)).toThrow("may be from a copy of the cluster");
+  original.world.queue.runFor(NOTICE_MS);
+  expect(original.log.map(({ message }) => message)).toContainEqual(expect.stringContaining("taking it back"));
+  restoreCluster(original);
+});
+
+it("a restore accepts the points of a moved node once the move is confirmed, even if the node is idle", () => {
+  const { original, startCopy } = startOriginal();
+  stop(original);
+  const moved = startCopy(ELSEWHERE);
+  moved.client.produceAcked("other", ["x"]);
+  moved.storePoint();
+  moved.world.queue.runFor(10_000);
+  const { timeMs } = moved.read(listPoints).at(-1)!;
+  expect(() => restoreCluster(moved)).toThrow("may be from a copy of the cluster");
+  const { remaining } = moved.client.request(moved.node, confirmMoves, { moves: [] })!;
+  moved.client.request(moved.node, confirmMoves, { moves: remaining });
+  moved.world.queue.runFor(OPTIONS.ageMsMax);
+  restoreCluster(moved);
+  restoreCluster(moved, timeMs + 1);
 });
 
 it("a take-over stays, although the other cluster has been running for longer", () => {
