@@ -8,7 +8,7 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import { META_FILE, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
-import type { Output } from "@chronik/cli";
+import { confirm, type Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
 import type { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { lockDirectory, requireMeta } from "../storage/stopped-node.ts";
@@ -16,6 +16,7 @@ import { claimForFork } from "./fork-claims.ts";
 
 export interface ForkFlags {
   readonly clusterId: string;
+  readonly yes?: true;
 }
 
 /** The directories cannot be forked as requested. Nothing was changed. */
@@ -31,11 +32,12 @@ interface LockedDirectory {
 }
 
 /**
- * Locks and validates all directories, then gives each the new cluster id. Returns the exit code.
+ * Locks and validates all directories, asks for confirmation, then gives each the new id. Returns the exit code.
  *
  * @throws UsageError, ForkRejectedError, or the file system's error.
  */
-export async function forkCluster(paths: readonly string[], { clusterId }: ForkFlags, output: Output): Promise<number> {
+export async function forkCluster(paths: readonly string[], flags: ForkFlags, output: Output): Promise<number> {
+  const { clusterId } = flags;
   const dataDirs = new Set(paths.flatMap((path) => withNestedNodes(realpathSync(existingDirectory(path)))));
   // Before locking, which creates files in the directory.
   for (const path of dataDirs) requireMeta(path);
@@ -45,6 +47,12 @@ export async function forkCluster(paths: readonly string[], { clusterId }: ForkF
     for (const path of dataDirs) locks.set(path, await lockDirectory(path, ForkRejectedError, advice));
     const directories = Array.from(locks, ([path, lock]) => ({ path, lock, meta: requireMeta(path) }));
     validate(directories, clusterId);
+    const changed = directories.filter(({ meta }) => meta.clusterId !== clusterId);
+    if (changed.length > 0) {
+      const names = changed.map(({ path, meta }) => `${path} (node ${meta.nodeId} of cluster ${meta.clusterId})`);
+      const question = `Permanently change the cluster id of ${names.join(", ")} to ${clusterId}?`;
+      await confirm(question, flags, { proceedsInScripts: true });
+    }
     const rename = () => {
       for (const directory of directories) output.line(forkDirectory(directory, clusterId));
     };
