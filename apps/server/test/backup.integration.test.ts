@@ -74,6 +74,18 @@ test("a cluster does not write into the directory of another one's backup", asyn
   expect(bucket.files()).toEqual(before);
 });
 
+test("a backup fails until the parent of its directory exists", async ({ bucket, cwd }) => {
+  const parent = join(cwd, "mnt", "nfs");
+  const url = pathToFileURL(join(parent, "backup")).href;
+  const node = await start({ configs: { ...bucket.configs, "remote.storage.url": url } });
+  const output = expect.stringContaining(`${parent} does not exist; is it mounted?`);
+  expect(await chronik(node, "backup now")).toEqual({ code: 1, output });
+  expect(fs.existsSync(dirname(parent))).toBe(false);
+  fs.mkdirSync(parent, { recursive: true });
+  await backUp(node);
+  expect(fs.readdirSync(parent)).toEqual(["backup"]);
+});
+
 test("files of other programs do not hide a backup", async ({ kafka, bucket, url }) => {
   await backUp(kafka);
   const points = dirname(bucket.files("points")[0]!);

@@ -149,7 +149,7 @@ export function resolveNodeConfig(
   checkConnectionLimits(values, parser);
   const access = resolveAccess(values, { parser, workingDir, listeners, settings: all });
   const schemaRegistry = listeners ? resolveSchemaRegistry(values, { parser, listeners, settings: all }) : null;
-  const backup = resolveBackup(values, parser);
+  const backup = resolveBackup(values, parser, dataDir);
   const mirror = resolveMirror(values, parser, workingDir);
   checkAcls(values, parser);
   const identities = resolveIdentities(values, parser, { workingDir, dataDir, joins });

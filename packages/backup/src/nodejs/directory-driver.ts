@@ -27,6 +27,11 @@ export function directoryDriver(root: string): Driver {
     async put(key, { chunks }, _signal, onProgress) {
       const incoming = join(root, INCOMING);
       const path = join(root, key);
+      // Otherwise a mistyped or unmounted path would be created on the local disk, and the backup would look healthy.
+      if (fs.statSync(dirname(root), { throwIfNoEntry: false }) === undefined) {
+        const advice = "Mount or create it, or correct remote.storage.url";
+        throw storeError(`the directory ${dirname(root)} does not exist; is it mounted? ${advice}`, true);
+      }
       // Only the root is private, so that an operator can open the whole store to a group with one mode.
       createDurableDirectory(root, { isPrivate: true });
       const isAnnouncement = ANNOUNCEMENT_KEY.test(key);
