@@ -98,3 +98,9 @@ test("backup verify resumes from its checkpoint, unless it is told to start over
   expect(await verify(point, " --start-over")).toMatchObject({ code: 0 });
   expect(await verify("0-expired")).toMatchObject({ code: 0 });
 });
+
+test("backup now on a node without a backup explains that the setting needs a restart", async () => {
+  await using node = await built.startNode({ memory: true });
+  const output = expect.stringContaining("remote.storage.url is not set; set it on every node, and restart the nodes");
+  expect(await chronik(`backup now -b ${node.brokers.join()}`, {})).toEqual({ code: 1, output });
+});

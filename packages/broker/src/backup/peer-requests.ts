@@ -3,7 +3,7 @@ import { mapMessage, type PeerHandler, peerHandler, peerRequest, RAW_BYTES, send
 import type { Address, PeerNetwork } from "../ports.ts";
 import type { BackupService } from "./ports.ts";
 
-export const NOT_CONFIGURED = "remote.storage.url is not set; set it on every node";
+export const NOT_CONFIGURED = "remote.storage.url is not set; set it on every node, and restart the nodes";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
