@@ -10,7 +10,7 @@ export { addPointOptions } from "./backup/commands.ts";
 export { byteProgress, retryNotes } from "./backup/progress.ts";
 export { type CommandTraits, subcommand } from "./command-traits.ts";
 export { addCompletionCommand } from "./completion/commands.ts";
-export { askYesOrNo, type ConfirmFlags, confirm } from "./confirm.ts";
+export { askYesOrNo, type ConfirmFlags, type ConfirmOptions, confirm } from "./confirm.ts";
 export { applyConventions, findCommand } from "./conventions.ts";
 export { DocumentedCommand } from "./documented-command.ts";
 export { lazyAction } from "./load-client-commands.ts";

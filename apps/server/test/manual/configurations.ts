@@ -8,7 +8,8 @@ import {
 } from "@chronik/broker/internal";
 import { commandsOf, inlineCode, type Page } from "./markdown.ts";
 
-const FILES = /\.(m?ts|m?js|md|json|properties|xml|py|ya?ml|html)$|^(ages\.next|checkpoint\.copy|journal\.durable)$/;
+const FILES =
+  /\.(m?ts|m?js|md|json|properties|pem|xml|py|ya?ml|html)$|^(ages\.next|checkpoint\.copy|journal\.durable)$/;
 
 /** Names that look like node or topic settings but are client or Connect settings, features, metrics or quotas. */
 const OTHERS = new Set([

@@ -2,16 +2,13 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { confirm } from "@chronik/cli";
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { RecordedOutput } from "../../../test/storage-directory.ts";
 import { openDataDir } from "../../data-dir/data-dir.ts";
 import { readForkId } from "../../data-dir/fork-id.ts";
 import { readMetaProperties } from "../../data-dir/meta-properties.ts";
 import { forkCluster } from "./fork.ts";
 import { assignForkIds } from "./fork-claims.ts";
-
-vi.mock("@chronik/cli", { spy: true });
 
 let root: string;
 beforeEach(() => {
@@ -39,20 +36,17 @@ it("changes only the cluster id, so that the original configuration no longer op
 });
 
 it("asks a user at a terminal, but not with --yes or in a script", async () => {
-  const actual = await vi.importActual<{ confirm: typeof confirm }>("@chronik/cli");
   const input = Object.assign(new PassThrough().end("n\n"), { isTTY: true });
   const terminal = { input, output: new PassThrough(), isScripted: false };
-  vi.mocked(confirm).mockImplementation((text, flags, options) =>
-    actual.confirm(text, flags, { ...options, terminal }),
-  );
-  onTestFinished(() => void vi.mocked(confirm).mockReset());
+  const forkAtTerminal = (path: string, flags = {}) =>
+    forkCluster([path], { clusterId: "drill", ...flags }, new RecordedOutput(), { terminal });
   const [one, two] = [await createDataDir("one", 1), await createDataDir("two", 2)];
-  await expect(fork("drill", one)).rejects.toMatchObject({ code: "CANCELED" });
+  await expect(forkAtTerminal(one)).rejects.toMatchObject({ code: "CANCELED" });
   expect(String(terminal.output.read())).toContain("one (node 1 of cluster production) to drill? [y/N]");
   expect([...clusterIds(one), readForkId(one, "drill")]).toEqual(["production", undefined]);
-  await forkCluster([one], { clusterId: "drill", yes: true }, new RecordedOutput());
+  await forkAtTerminal(one, { yes: true });
   terminal.isScripted = true;
-  await fork("drill", two);
+  await forkAtTerminal(two);
   expect(clusterIds(one, two)).toEqual(["drill", "drill"]);
 });
 

@@ -8,7 +8,7 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import { META_FILE, type MetaProperties, writeMetaProperties } from "@chronik/broker/internal";
-import { confirm, type Output } from "@chronik/cli";
+import { type ConfirmOptions, confirm, type Output } from "@chronik/cli";
 import { existingDirectory } from "@chronik/common";
 import type { DirectoryLock } from "../../data-dir/directory-lock.ts";
 import { lockDirectory, requireMeta } from "../storage/stopped-node.ts";
@@ -36,7 +36,12 @@ interface LockedDirectory {
  *
  * @throws UsageError, ForkRejectedError, or the file system's error.
  */
-export async function forkCluster(paths: readonly string[], flags: ForkFlags, output: Output): Promise<number> {
+export async function forkCluster(
+  paths: readonly string[],
+  flags: ForkFlags,
+  output: Output,
+  asking: ConfirmOptions = {},
+): Promise<number> {
   const { clusterId } = flags;
   const dataDirs = new Set(paths.flatMap((path) => withNestedNodes(realpathSync(existingDirectory(path)))));
   // Before locking, which creates files in the directory.
@@ -51,7 +56,7 @@ export async function forkCluster(paths: readonly string[], flags: ForkFlags, ou
     if (changed.length > 0) {
       const names = changed.map(({ path, meta }) => `${path} (node ${meta.nodeId} of cluster ${meta.clusterId})`);
       const question = `Permanently change the cluster id of ${names.join(", ")} to ${clusterId}?`;
-      await confirm(question, flags, { proceedsInScripts: true });
+      await confirm(question, flags, { ...asking, proceedsInScripts: true });
     }
     const rename = () => {
       for (const directory of directories) output.line(forkDirectory(directory, clusterId));
