@@ -12,9 +12,10 @@ afterAll(() => rmSync(directory, { recursive: true }));
 const bug = { name: "a bug", package: "testkit", find: "return this.below(0x7fffffff);", replace: "return 0;" };
 
 test.each([
-  [true, "{}: timed out after 0.05 s"],
+  [true, "{}: timed out after 2 s"],
   [false, "not detected in 1 runs, of which 1 timed out"],
 ])("a timeout counts as a detection: %s", async (timeoutDetects, end) => {
-  const options = { worker, tasks: [{}], taskMsMax: 50, timeoutDetects, failureOf: () => undefined };
+  // Node.js can abort the process if a thread is terminated while it loads its modules, so let the thread start.
+  const options = { worker, tasks: [{}], taskMsMax: 2000, timeoutDetects, failureOf: () => undefined };
   expect(await detectBug(bug, options)).toEqual({ isCaught: timeoutDetects, end });
 });
